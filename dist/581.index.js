@@ -17,8 +17,8 @@ var shlex = __webpack_require__(95637);
 var shared_context = __webpack_require__(20354);
 // EXTERNAL MODULE: ./lib/commands/shared/io.js
 var shared_io = __webpack_require__(37436);
-// EXTERNAL MODULE: ./lib/commands/shared/plan-merge.js + 1 modules
-var plan_merge = __webpack_require__(99042);
+// EXTERNAL MODULE: ./lib/commands/shared/plan-merge.js + 2 modules
+var plan_merge = __webpack_require__(7980);
 // EXTERNAL MODULE: ./lib/github/events.js
 var events = __webpack_require__(76322);
 // EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 2 modules
@@ -1198,7 +1198,7 @@ async function editInventory(session, request) {
         return 0;
     }
     const report = await planDraft(session, draft);
-    const verdict = (0,report_verdict/* computeVerdict */.z)(report);
+    const verdict = (0,report_verdict/* computeVerdict */.zG)(report);
     const planBlocks = frontEnd.terminal?.blocksOf(report) ?? (0,code_reference/* withCodeReference */.T)((0,report_document/* buildDocument */.a7)(report));
     if (isRefusedAsAdoption(report) && settings.baseRef === null && !report.skippedBase) {
         showMasked((0,code_reference/* withCodeReference */.T)(display_text(...ADOPT_FIRST)));

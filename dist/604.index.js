@@ -399,8 +399,9 @@ function buildTerminalReport(report, options) {
     const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
     const { sections, unchanged } = (0,report_document/* buildClusterSections */.FH)(clusters, (plan) => buildSection(report, plan, options));
     const introduction = (0,block/* textBlocks */.IH)([
-        ...(0,merge_notices/* listMergeNotices */.Q)(report).flat(),
+        ...(0,merge_notices/* listMergeNotices */.Qj)(report).flat(),
         ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
+        ...(clusters.some(({ basis }) => basis?.takenAt) ? (0,merge_notices/* describeStateRecords */.pO)(report) : []),
         ...(0,no_steps/* describeUnchangedClusters */.GZ)(report, unchanged),
     ]);
     return (0,legend/* withLegend */.m)([...introduction, ...sections, ...details, ...summary], report.legend);
@@ -418,7 +419,7 @@ function buildSection(report, plan, options) {
     const findings = takeFindingBlocks(report, plan, lines, options);
     if (plan.situation !== undefined)
         return layOutSituation(plan, plan.situation, lines, findings);
-    const hasStepsAhead = !(0,verdict/* executesSteps */.g)(report) && plan.steps.length > 0;
+    const hasStepsAhead = !(0,verdict/* executesSteps */.gl)(report) && plan.steps.length > 0;
     if (hasStepsAhead && presentsSteps(summary))
         return layOutPlan(report, plan, summary, findings, options);
     return layOutResult(report, plan, lines, findings, options);
@@ -434,7 +435,7 @@ function takeFindingBlocks(report, plan, summary, options) {
         ...takeUnshownItems(findings.remarks, options),
         ...((0,unfinished_run/* isInterrupted */.fT)(report) ? findings.remedies : []),
     ];
-    const toDoTitle = (0,verdict/* executesSteps */.g)(report) ? 'Next' : 'To do';
+    const toDoTitle = (0,verdict/* executesSteps */.gl)(report) ? 'Next' : 'To do';
     return {
         warningsAndNotes: [...(0,block/* listBlocks */.ZV)('Warnings', [...risks, ...warnings]), ...(0,block/* listBlocks */.ZV)('Notes', informativeNotes)],
         toDo: options.precedesRun ? [] : (0,block/* listBlocks */.ZV)(toDoTitle, findings.remedies),
@@ -482,7 +483,7 @@ function layOutPlan(report, plan, summary, { warningsAndNotes, toDo, refusals },
 }
 function layOutResult(report, plan, summary, { warningsAndNotes, toDo, refusals }, options) {
     const leftoverKeys = takeLeftoverKeyLines(plan, options);
-    const introduction = (0,verdict/* executesSteps */.g)(report) ? leftoverKeys : describeGuessedGroups(report, plan);
+    const introduction = (0,verdict/* executesSteps */.gl)(report) ? leftoverKeys : describeGuessedGroups(report, plan);
     const lines = [...introduction, ...summary];
     if (options.precedesRun && plan.steps.length > 0)
         lines.push(describeStepCount(plan, options));
@@ -722,10 +723,12 @@ var command_properties = __webpack_require__(18297);
 var ansible_config = __webpack_require__(52337);
 // EXTERNAL MODULE: ./lib/git/location.js
 var git_location = __webpack_require__(9185);
-// EXTERNAL MODULE: ./lib/github/apply-outcome.js
-var apply_outcome = __webpack_require__(1450);
+// EXTERNAL MODULE: ./lib/github/earlier-runs.js
+var earlier_runs = __webpack_require__(42398);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
+// EXTERNAL MODULE: ./lib/state/memoize.js
+var memoize = __webpack_require__(88545);
 // EXTERNAL MODULE: ./lib/cli/init/github-cli.js
 var github_cli = __webpack_require__(96081);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/checkout.js
@@ -737,16 +740,19 @@ var checkout = __webpack_require__(77957);
 
 
 
+
 const LIMIT_SECONDS = 5;
-function readOutcomesWithGh(repository, logger) {
+function listRunsWithGh(repository, logger) {
     let deadline;
-    return async (commit, { inventory = null } = {}) => {
+    const listCheckRuns = (0,memoize/* memoizeByText */.F)(async (commit) => {
         deadline ??= AbortSignal.timeout(LIMIT_SECONDS * 1000);
+        const { server, name } = (0,github_cli/* locateOrigin */.hY)(new checkout/* Checkout */.R((0,external_node_path_.dirname)((0,git_location/* locate */.x)(repository, process.env).at)));
+        const path = `repos/${name}/commits/${commit}/check-runs?filter=all&per_page=100`;
+        return (0,github_cli/* api */.FH)(server, path, ['--paginate'], '.check_runs[]', '', deadline);
+    });
+    return async (commit, inventory = null) => {
         try {
-            const { server, name } = (0,github_cli/* locateOrigin */.hY)(new checkout/* Checkout */.R((0,external_node_path_.dirname)((0,git_location/* locate */.x)(repository, process.env).at)));
-            const path = `repos/${name}/commits/${commit}/check-runs?filter=all&per_page=100`;
-            const runs = await (0,github_cli/* api */.FH)(server, path, ['--paginate'], '.check_runs[]', '', deadline);
-            return (0,apply_outcome/* readApplyOutcome */.LH)(runs, [inventory, null]);
+            return (0,earlier_runs/* readEarlierRuns */.bH)(await listCheckRuns(commit), [inventory, null]);
         }
         catch (error) {
             logger.debug(`Cannot read the check runs of ${commit}: ${(0,errors/* messageOf */.bD)(error)}`);
@@ -846,7 +852,7 @@ async function prepareFrontEnd(options, usesShortOption, confirm, logger) {
     if (ssh.workstation !== undefined)
         operator = { ...operator, workstation: ssh.workstation };
     if (isInteractive)
-        operator = { ...operator, findApplyOutcome: readOutcomesWithGh(readInput('repository') || null, logger) };
+        operator = { ...operator, listEarlierRuns: listRunsWithGh(readInput('repository') || null, logger) };
     const asksToConfirm = !options.yes || (0,command_properties/* commandNamed */.v)(options.mode)?.isDestructive;
     if (isInteractive && asksToConfirm)
         operator = { ...operator, confirm };
@@ -996,39 +1002,6 @@ function readDefaultPort(config) {
 }
 function describeInvalid({ source, value }, accepted) {
     return `${source} is ${JSON.stringify(value)}. Set it to ${accepted}.`;
-}
-
-
-/***/ }),
-
-/***/ 1450:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LH: () => (/* binding */ readApplyOutcome),
-/* harmony export */   LJ: () => (/* binding */ defaultCheckName),
-/* harmony export */   np: () => (/* binding */ checkRunId)
-/* harmony export */ });
-/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23619);
-
-function checkRunId(mode, { inventory, dryRun }) {
-    return `fleet-role ${mode}${dryRun ? ' preview' : ''} ${(0,_hashes_js__WEBPACK_IMPORTED_MODULE_0__/* .digest */ .b)(inventory)}`;
-}
-function defaultCheckName(mode, { inventory }) {
-    return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
-}
-function readApplyOutcome(runs, inventories, before) {
-    const ended = runs.filter(({ completed_at: end }) => before === undefined || Date.parse(end ?? '') < Date.parse(before));
-    const isRunOf = (mode, { external_id: id, name }) => inventories.some((inventory) => id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }));
-    const applies = ended.filter((run) => isRunOf('apply', run));
-    const driftChecks = ended.filter((run) => isRunOf('drift', run));
-    if ([...applies, ...driftChecks].some(({ conclusion }) => conclusion === 'success'))
-        return 'applied';
-    if (applies.some(({ output }) => output.summary?.includes('plan-differs')))
-        return 'stopped';
-    if (applies.length > 0)
-        return 'unfinished';
-    return driftChecks.length > 0 ? 'drifted' : 'none';
 }
 
 

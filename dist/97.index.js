@@ -514,7 +514,7 @@ function withoutUuid(holder) {
 
 /***/ }),
 
-/***/ 54300:
+/***/ 2899:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -1895,9 +1895,8 @@ const SERVER_ANNOTATIONS = [
     'k3s.io/encryption-config-hash',
 ];
 
-;// CONCATENATED MODULE: ./lib/operations/restart-record.js
-const MAINTENANCE_MODES = ['restart', 'upgrade'];
-
+// EXTERNAL MODULE: ./lib/operations/restart-record.js
+var restart_record = __webpack_require__(171);
 // EXTERNAL MODULE: ./lib/state/observed/last-applied-record.js
 var last_applied_record = __webpack_require__(93448);
 ;// CONCATENATED MODULE: ./lib/cluster/last-applied-record.js
@@ -1985,7 +1984,7 @@ function parseMaintenance(text) {
         const stored = JSON.parse(text);
         const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } = stored;
         const { allowsUnchanged, unchanged } = stored;
-        const isValid = MAINTENANCE_MODES.includes(mode) &&
+        const isValid = restart_record/* MAINTENANCE_MODES */.l.includes(mode) &&
             typeof usesCommand === 'boolean' &&
             [clusters, pending, finished, unchanged ?? []].every((names) => names.every(isText)) &&
             [host, target, snapshot].every((each) => each === null || isText(each)) &&
@@ -9188,6 +9187,7 @@ function createAccess(context, hosts, waiting) {
             hosts,
             cluster: openClusterApi(context, hosts, waiting, onWait),
             onWait,
+            onObserved: io.onObserved,
             debug: (text) => io.logger.debug(text),
             ...waiting,
             parallelism: settings.parallelism,
@@ -10210,8 +10210,8 @@ function chooseCommitRules(settings, event, io, { head }) {
     if (!isApply || !settings.requireReviewedPlan || isExempt)
         return { mayBeSuperseded };
     const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
-    const findApplyOutcome = io.env.GITHUB_EVENT_NAME === 'push' ? io.findApplyOutcome : undefined;
-    return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, findApplyOutcome } };
+    const listEarlierRuns = io.env.GITHUB_EVENT_NAME === 'push' ? io.listEarlierRuns : undefined;
+    return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
 }
 
 // EXTERNAL MODULE: ./lib/commands/shared/io.js
@@ -10319,8 +10319,8 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var git_repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 124 modules
-var clients = __webpack_require__(54300);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 123 modules
+var clients = __webpack_require__(2899);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -12199,6 +12199,7 @@ function adviseOnDivergence() {
 
 
 
+
 async function recordOutcome(run) {
     const { outcome, view } = run;
     if (outcome.ending === 'finished')
@@ -12210,6 +12211,16 @@ async function recordOutcome(run) {
     else if (outcome.allowed.continues) {
         await recordPendingWork(run, (0,pending_work/* workAfterPartialRun */.GM)(view.facts(), outcome.failedHosts));
     }
+}
+async function observeFinalState({ view, options }) {
+    if (options.onObserved === undefined)
+        return;
+    const { desired, observed } = view.state;
+    const mayRead = !options.signal.aborted && view.facts().members.isApiUp;
+    const last = mayRead
+        ? await (0,observe_cluster/* observe */.l)(desired, options, observed, observed.hosts)
+        : { ...observed, servers: new Map() };
+    options.onObserved({ ...view.state, observed: last });
 }
 async function checkReplicationAfterReset({ view, outcome, options }) {
     const { recoveries, apiServers } = view.facts().members;
@@ -12658,6 +12669,7 @@ async function applyCluster(first, options) {
     finally {
         await releaseLock(run);
     }
+    await observeFinalState(run);
     return { plan, failures: run.outcome.failures };
 }
 async function converge(run) {
@@ -13566,8 +13578,8 @@ function at(source) {
     return ` (${source.file}${source.line === null ? '' : `:${source.line}`})`;
 }
 
-// EXTERNAL MODULE: ./lib/commands/shared/plan-merge.js + 1 modules
-var plan_merge = __webpack_require__(99042);
+// EXTERNAL MODULE: ./lib/commands/shared/plan-merge.js + 2 modules
+var plan_merge = __webpack_require__(7980);
 ;// CONCATENATED MODULE: ./lib/commands/explain.js
 
 
@@ -13578,7 +13590,8 @@ async function explain(context) {
     const explanation = fleets.inventory && explainHost(fleets.head, fleets.inventory, settings.host ?? '');
     if (explanation === null)
         throw new Error(`${settings.host} is in the fleet but has no explanation`);
-    return { ...(await (0,plan_merge/* planMerge */.Y)(context)), explanation };
+    const io = { ...context.io, listEarlierRuns: undefined };
+    return { ...(await (0,plan_merge/* planMerge */.Y)({ ...context, io })), explanation };
 }
 
 ;// CONCATENATED MODULE: ./lib/commands/plan.js
@@ -14529,6 +14542,8 @@ var events = __webpack_require__(76322);
 var github_logger = __webpack_require__(16067);
 // EXTERNAL MODULE: ./lib/github/publish.js + 4 modules
 var publish = __webpack_require__(55617);
+// EXTERNAL MODULE: ./lib/github/state-record.js
+var state_record = __webpack_require__(90022);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/messages/manual.js
@@ -14553,13 +14568,13 @@ var verdict = __webpack_require__(60975);
 
 
 async function followDrift(workflow, report, settings, event, io) {
-    const { result, changed } = (0,verdict/* computeVerdict */.z)(report);
+    const { result, changed } = (0,verdict/* computeVerdict */.zG)(report);
     if (!settings.driftIssue || result === 'failed' || io.signal.aborted)
         return;
     if (command_properties/* COMMANDS */.Lo[event.mode].report === 'drift')
         return workflow.updateDriftIssue(report);
     const isRefused = result === 'refused';
-    if (!(0,verdict/* executesSteps */.g)(report) || (isRefused && !changed))
+    if (!(0,verdict/* executesSteps */.gl)(report) || (isRefused && !changed))
         return;
     await workflow.reviewDriftIssues(report, !isRefused, (groups) => checkSilently(groups, settings, event, io));
 }
@@ -14608,6 +14623,7 @@ var progress_log = __webpack_require__(89212);
 
 
 
+
 async function invoke(frontEnd) {
     const { readInput, onSecretFiles = () => { }, onCheckRun, operator, finish, terminal } = frontEnd;
     for (const secret of (0,settings_settings/* listSecretInputs */.Q1)(readInput))
@@ -14615,7 +14631,7 @@ async function invoke(frontEnd) {
     const logger = (0,github_logger/* processLogger */.k0)();
     const signal = handleInterrupts(logger);
     let workflow = null;
-    const github = process.env.GITHUB_EVENT_NAME ? await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(239), __webpack_require__.e(159)]).then(__webpack_require__.bind(__webpack_require__, 20159)) : null;
+    const github = process.env.GITHUB_EVENT_NAME ? await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(239), __webpack_require__.e(66)]).then(__webpack_require__.bind(__webpack_require__, 16066)) : null;
     const payload = github?.readPayload() ?? {};
     const pullRequest = payload.pull_request?.number;
     const destinations = () => ({
@@ -14642,6 +14658,8 @@ async function invoke(frontEnd) {
             await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
         }
         const progress = new shared_progress/* Progress */.k(terminal?.progress ?? (0,progress_log/* createStepLog */.d)(logger, process.stderr.columns), settings);
+        const recordsState = checkRun !== null && event.contactsHosts && event.isOwnRepository && pullRequest === undefined;
+        const states = new Map();
         const io = {
             ...operator,
             env: process.env,
@@ -14650,7 +14668,8 @@ async function invoke(frontEnd) {
             temp: process.env.RUNNER_TEMP || (0,external_node_os_.tmpdir)(),
             mask: github_logger/* maskSecret */.$l,
             ...(workflow !== null &&
-                event.isOwnRepository && { findReview: workflow.findReview, findApplyOutcome: workflow.findApplyOutcome }),
+                event.isOwnRepository && { findReview: workflow.findReview, listEarlierRuns: workflow.listEarlierRuns }),
+            onObserved: recordsState ? (state) => void states.set(state.desired.cluster.name, state) : undefined,
             onSecretFiles,
             during: (...args) => progress.during(...args),
             wait: (...args) => progress.wait(...args),
@@ -14661,7 +14680,8 @@ async function invoke(frontEnd) {
         };
         const report = await (0,dispatch/* run */.e)(settings, event, io);
         logger.group(null);
-        const verdict = await (0,publish/* publishReport */.S3)(report, event.isOwnRepository, destinations());
+        const stateRecords = recordsState ? (0,state_record/* formatStateRecords */.Xo)(states.values(), report) : undefined;
+        const verdict = await (0,publish/* publishReport */.S3)(report, event.isOwnRepository, { ...destinations(), stateRecords });
         if (!signal.aborted)
             await workflow?.commentPlan(report);
         if (workflow !== null)
@@ -14717,7 +14737,7 @@ function audienceOf({ isInteractive, env }) {
 
 /***/ }),
 
-/***/ 99042:
+/***/ 7980:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -14735,43 +14755,158 @@ var reviewed_plan = __webpack_require__(82003);
 var fleet_reader = __webpack_require__(14548);
 // EXTERNAL MODULE: ./lib/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(38205);
+// EXTERNAL MODULE: ./lib/fleet/k3s-version.js
+var k3s_version = __webpack_require__(50278);
+// EXTERNAL MODULE: ./lib/preflight/check.js
+var check = __webpack_require__(43719);
+// EXTERNAL MODULE: ./lib/state/state-record.js
+var state_record = __webpack_require__(28220);
+// EXTERNAL MODULE: ./lib/text/lists.js
+var lists = __webpack_require__(80314);
+;// CONCATENATED MODULE: ./lib/plan/merge-basis.js
+
+
+
+
+
+function findBasis(merge, own, intent, isOutdated) {
+    const { recorded } = merge.input;
+    const { cluster, impact, parts } = merge.plan;
+    const planned = new Set([...impact.restarted, ...impact.started]);
+    const isInDoubt = (name) => {
+        const node = recorded?.nodes.get(name);
+        if (isOutdated || node?.marks.includes('unsettled'))
+            return true;
+        return cluster.settings?.upgradesOnApply === true && node?.release === undefined;
+    };
+    const mayRestart = (0,lists/* namesOf */.eZ)(cluster.hosts).filter((name) => cluster.isEnabled && !planned.has(name) && isInDoubt(name));
+    if (recorded === undefined)
+        return { mayRestart };
+    const keepsVersions = (own.input.desired.cluster.versionChanges ?? []).length === 0;
+    const isCatchingUp = keepsVersions && parts !== undefined && parts.upgrade.impact.restarted.length > 0;
+    const refusal = explainRefusal(merge, own, intent);
+    return {
+        mayRestart,
+        takenAt: recorded.takenAt,
+        isCatchingUp,
+        refusal,
+        awaited: findAwaited(merge, own.input, intent),
+    };
+}
+function findAwaited({ input, plan }, edit, intent) {
+    const { recorded } = input;
+    const away = (0,state_record/* listMarked */.X)(recorded, 'unreachable');
+    if (recorded === undefined || away.length === 0 || plan.refusals.length > 0)
+        return undefined;
+    const { refusals } = (0,apply_and_upgrade/* planApplyAndUpgrade */.L)({ ...input, recorded: { ...recorded, away } }, intent);
+    if (refusals.length === 0)
+        return undefined;
+    const named = away.filter((name) => refusals.some(({ hosts }) => hosts.includes(name)));
+    const hasDeadServer = edit.desired.base?.servers.some((name) => away.includes(name));
+    const mayBeRepair = edit.changes.some(({ kind }) => kind === 'connection' || (hasDeadServer && kind !== 'controller-off'));
+    return { hosts: named.length > 0 ? named : away, mayBeRepair };
+}
+function explainRefusal({ plan }, own, intent) {
+    const { recorded, ...edit } = own.input;
+    if (recorded === undefined || plan.refusals.length === 0 || own.plan.refusals.length === 0)
+        return undefined;
+    if ((0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length > 0)
+        return undefined;
+    return isPartOfRepair(edit, recorded) && !(0,check/* isBlocked */.lT)(plan.preflight) ? 'part-of-repair' : 'recorded';
+}
+function isPartOfRepair({ desired, changes }, record) {
+    const stoppedAt = [...(0,state_record/* listMarked */.X)(record, 'active'), ...(0,state_record/* listMarked */.X)(record, 'down')];
+    if (changes.some(({ host }) => stoppedAt.includes(host)))
+        return true;
+    if (!record.maintenance?.target && stoppedAt.length === 0)
+        return false;
+    const halted = record.halted?.split(', ') ?? [];
+    return (desired.cluster.versionChanges ?? []).some(({ from, to }) => (0,k3s_version/* isOlderThan */.UM)(to ?? '', from ?? '') && halted.every((each) => (0,k3s_version/* versionsDiffer */.Oi)(each, to ?? '')));
+}
+
 // EXTERNAL MODULE: ./lib/plan/outline/goals.js
 var goals = __webpack_require__(76250);
 // EXTERNAL MODULE: ./lib/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(32894);
 // EXTERNAL MODULE: ./lib/reconcile/assess/origin.js
 var origin = __webpack_require__(81693);
+// EXTERNAL MODULE: ./lib/github/earlier-runs.js
+var earlier_runs = __webpack_require__(42398);
+// EXTERNAL MODULE: ./lib/github/state-record.js
+var github_state_record = __webpack_require__(90022);
+// EXTERNAL MODULE: ./lib/operations/command-properties.js
+var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/plan/inputs/plan-inputs.js + 2 modules
 var plan_inputs = __webpack_require__(32009);
 ;// CONCATENATED MODULE: ./lib/commands/shared/applied-commit.js
 
+
+
+
+
 const MAX_COMMITS = 300;
 const MAX_COMMITS_WITHOUT_CHECK = 50;
 const MAX_COMMITS_READ = 30;
-async function findLastApplies({ repository, fleets, io }, tip) {
-    if (io.findApplyOutcome === undefined)
-        return null;
+const NO_APPLIES = { applied: null, unfinished: [], stopped: [] };
+async function findLastApplies(context, desired, tip) {
+    const { repository, fleets, io } = context;
+    if (io.listEarlierRuns === undefined)
+        return NO_APPLIES;
     const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
-    const unfinished = [];
-    const stopped = [];
+    const runsOf = new Map();
+    let recorded;
+    let green;
     let withoutCheck = 0;
     for (const commit of commits.slice(0, MAX_COMMITS)) {
-        const outcome = await io.findApplyOutcome(commit, { inventory: fleets.head.inventory });
-        if (outcome === null)
-            return 'unknown';
-        if (outcome === 'applied' && (await isApplicable(fleets, commit)))
-            return { applied: commit, unfinished, stopped };
-        if (outcome === 'unfinished' || outcome === 'stopped')
-            unfinished.push(commit);
-        if (outcome === 'stopped')
-            stopped.push(commit);
+        const runs = await io.listEarlierRuns(commit, fleets.head.inventory);
+        if (runs === null)
+            return { ...NO_APPLIES, isUnknown: true };
+        runsOf.set(commit, runs);
+        recorded = findNewestRecord(runs, desired, recorded);
+        const outcome = (0,earlier_runs/* inferOutcome */.NS)(runs);
+        if (recorded?.applied) {
+            if (commit === recorded.applied || (await isConclusive(context, recorded.applied, recorded, tip)))
+                break;
+        }
+        else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
+            green ??= commit;
+            if (recorded || !desired.cluster.isEnabled || runs.every(({ records }) => records === null))
+                break;
+        }
         withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
         if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK)
             break;
     }
+    const isOnBranch = recorded?.applied && (await repository.isAncestor(recorded.applied, tip)) === 'yes';
+    const known = green ?? (isOnBranch ? recorded?.applied : null);
+    const later = known && commits.includes(known) ? commits.slice(0, commits.indexOf(known)) : commits;
+    const unfinished = later.filter((commit) => (0,earlier_runs/* inferOutcome */.NS)(runsOf.get(commit) ?? []) === 'unfinished' || recorded?.begun.includes(commit));
+    const stopped = unfinished.filter((commit) => runsOf.get(commit)?.some(({ isStopped }) => isStopped));
     const oldest = unfinished.at(-1);
-    const parent = oldest === undefined ? undefined : commits[commits.indexOf(oldest) + 1];
-    return parent === undefined ? null : { applied: parent, unfinished, stopped };
+    const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
+    const unrecorded = [...runsOf.values()]
+        .flat()
+        .filter(({ mode, conclusion, time }) => (0,command_properties/* changesHosts */.HL)(mode) && conclusion !== 'success' && time > (recorded?.takenAt ?? 0));
+    const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
+    const isOutdated = recorded !== undefined && unrecorded.length > 0;
+    const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
+    return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
+}
+function findNewestRecord(runs, { cluster, base, hosts }, newest) {
+    for (const { records, time } of runs.toSorted((a, b) => b.time - a.time)) {
+        const stored = records?.find((each) => (0,github_state_record/* isRecordOf */.vJ)(each, [cluster.name, base?.name ?? cluster.name]));
+        if (stored === undefined || time <= (newest?.takenAt ?? 0))
+            continue;
+        const names = hosts.map(({ host }) => host.name);
+        return { ...(0,github_state_record/* withHostNames */.ty)(stored, names), takenAt: time, readAt: Date.now() };
+    }
+    return newest;
+}
+async function isConclusive({ fleets, repository }, applied, record, tip) {
+    const mayBeAtWork = (0,state_record/* listMarked */.X)(record, 'active').length + (0,state_record/* listMarked */.X)(record, 'cordoned').length > 0;
+    if (mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes')
+        return false;
+    return (await fleets.changedFilesAt(applied, tip)).length === 0;
 }
 async function isApplicable({ at, head }, commit) {
     const { fleet } = await at(commit);
@@ -14806,14 +14941,15 @@ var shared_context = __webpack_require__(20354);
 
 
 
+
 async function planMerge(context) {
     const { fleets, settings, event } = context;
     const merge = await readMerge(context);
     const base = settings.baseRef === null ? fleets.base.commit : null;
-    const own = await planFrom(context, base);
     const startsApply = (event.mergeTarget !== undefined || !fleets.sameInventory) && merge?.effect === 'applies';
-    const last = base !== null && startsApply ? await findLastApplies(context, base) : null;
-    const { plans, unapplied } = last === null || last === 'unknown' ? { plans: own, unapplied: last } : await planSinceApplied(context, own, last);
+    const { plans, unapplied } = base !== null && startsApply
+        ? await planSinceApplied(context, base)
+        : { plans: plansOf(await planFrom(context, () => base)), unapplied: null };
     const skipsBase = plans.some((plan) => plan.base !== null && plan.base !== base);
     return { ...(0,shared_context/* createReport */.LU)(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
 }
@@ -14830,12 +14966,18 @@ async function readMerge({ repository, fleets, settings, event, io, }) {
     const effect = await (0,merge_effect/* findMergeEffect */.p)(after, settings.inventory, { ...target, changedPaths, workflow });
     return { effect, branch: target.branch };
 }
-async function planFrom(context, commit) {
-    const plans = [];
-    for (const input of context.inputs) {
-        plans.push((0,apply_and_upgrade/* planApplyAndUpgrade */.L)(commit === null ? input : await withValidBase(context, input, commit), context.intent));
+async function planFrom(context, commitOf, history = []) {
+    const planned = [];
+    for (const [index, declared] of context.inputs.entries()) {
+        const commit = commitOf(history[index]);
+        const rebased = commit === null ? declared : await withValidBase(context, declared, commit);
+        const input = { ...rebased, recorded: history[index]?.recorded };
+        planned.push({ input, plan: (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(input, context.intent) });
     }
-    return plans;
+    return planned;
+}
+function plansOf(planned) {
+    return planned.map(({ plan }) => plan);
 }
 async function withValidBase(context, input, commit) {
     const { fleets } = context;
@@ -14845,23 +14987,36 @@ async function withValidBase(context, input, commit) {
     const start = await findLastValid(context, cluster, commit);
     return start === fleets.base.commit ? input : (0,base_commit/* readEditSince */.Fg)(start, input, fleets, { preview: true });
 }
-async function planSinceApplied(context, own, { applied, unfinished, stopped }) {
-    const { fleets } = context;
-    const isBaseApplied = (await fleets.changedFilesAt(applied, fleets.base.commit)).length === 0;
-    const sinceApplied = isBaseApplied ? own : await planFrom(context, applied);
-    const plans = own.map((plan, index) => {
+async function planSinceApplied(context, base) {
+    const history = [];
+    for (const { desired } of context.inputs)
+        history.push(await findLastApplies(context, desired, base));
+    const merge = await planFromHistory(context, base, history);
+    if (!history.some(({ isAtWork }) => isAtWork) || merge.plans.every(({ refusals }) => refusals.length === 0))
+        return merge;
+    return planFromHistory(context, base, history.map(() => ({ ...NO_APPLIES, isOutdated: true, isAtWork: true })));
+}
+async function planFromHistory(context, base, history) {
+    const own = await planFrom(context, () => base, history);
+    const startOf = (last) => (last?.isBehind && last.applied) || base;
+    const sinceApplied = history.some(({ isBehind }) => isBehind) ? await planFrom(context, startOf, history) : own;
+    const plans = own.map((edit, index) => {
         const other = sinceApplied[index];
-        if (!other?.base || other.preview)
-            return plan;
-        const onlyChangesVersion = plan.steps.length === 0 && (plan.cluster.versionChanges ?? []).length > 0;
-        const { versionChanges = [], servers } = plan.cluster;
-        const sparesServers = !versionChanges.some(({ hosts }) => hosts.some((name) => servers.includes(name)));
-        const unapplied = (sparesServers && other.parts?.apply) || other;
-        return onlyChangesVersion && haveSameWork([plan], [unapplied]) ? plan : other;
+        const merge = other?.plan.base && !other.plan.preview ? other : edit;
+        const { isOutdated = false, isAtWork } = history[index] ?? {};
+        const basis = findBasis(merge, edit, context.intent, isOutdated);
+        return { ...merge.plan, basis: { ...basis, isAtWork, repairsInventory: edit.plan.base !== base } };
     });
+    if (history.some(({ isUnknown }) => isUnknown))
+        return { plans, unapplied: 'unknown' };
+    return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };
+}
+async function findUnapplied(context, base, history, own, plans) {
+    const planAt = async (commit) => plansOf(await planFrom(context, () => commit, history));
+    const unfinished = [...new Set(history.flatMap((each) => each.unfinished))];
     const candidates = [...own];
     for (const commit of unfinished.slice(0, MAX_COMMITS_READ))
-        candidates.push(...(await planFrom(context, commit)));
+        candidates.push(...(await planAt(commit)));
     const alternatives = [];
     for (const plan of candidates) {
         const changesHosts = plan.steps.length > 0 && !plan.preview;
@@ -14870,18 +15025,21 @@ async function planSinceApplied(context, own, { applied, unfinished, stopped }) 
     }
     const retried = plans.filter((plan) => hasOtherWork(plan, own));
     if (retried.length === 0 && alternatives.length === 0)
-        return { plans, unapplied: null };
-    const base = fleets.base.commit ?? applied;
-    const matchesBase = async (commit) => haveSameWork(await planFrom(context, commit), own);
+        return null;
+    const { name } = (retried[0] ?? alternatives[0])?.cluster ?? {};
+    const applied = history[plans.findIndex(({ cluster }) => cluster.name === name)]?.applied ?? base;
+    const matchesBase = async (commit) => haveSameWork(await planAt(commit), own);
     const sinceOrigin = await (0,origin/* findOrigin */.U)(base, applied, matchesBase, context);
-    const wasStopped = sinceOrigin.some((commit) => stopped.includes(commit));
-    const unapplied = {
+    const wasStopped = history.some(({ stopped }) => stopped.some((commit) => sinceOrigin.includes(commit)));
+    return {
         origin: sinceOrigin[0] ?? base,
         wasTried: sinceOrigin.some((commit) => unfinished.includes(commit)),
         awaitsReview: wasStopped && !(0,reviewed_plan/* countsAsReview */.z7)(own) && retried.some(({ purpose }) => purpose.some(goals/* changesRoles */.pZ)),
         isBaseValid: own.every((plan) => plan.base === base),
+        own,
+        retried,
+        alternatives,
     };
-    return { plans, unapplied: { ...unapplied, own, retried, alternatives } };
 }
 function haveSameWork(plans, others) {
     return !plans.some((plan) => hasOtherWork(plan, others)) && !others.some((plan) => hasOtherWork(plan, plans));
@@ -14892,8 +15050,7 @@ function hasOtherWork(plan, others) {
 }
 function listWork({ cluster, purpose, refusals }) {
     const findings = [...cluster.problems, ...refusals].map(({ code, hosts }) => ({ kind: code, hosts }));
-    const releases = purpose.flatMap((goal) => goal.kind === 'upgrade' ? { kind: `from ${goal.previousVersions}`, hosts: [] } : []);
-    return [...purpose, ...releases, ...findings].flatMap(({ kind, hosts }) => (hosts.length === 0 ? [''] : hosts).map((host) => JSON.stringify([cluster.name, kind, host])));
+    return [...purpose, ...findings].flatMap(({ kind, hosts }) => (hosts.length === 0 ? [''] : hosts).map((host) => JSON.stringify([cluster.name, kind, host])));
 }
 
 
@@ -15155,7 +15312,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(54300);
+/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2899);
 /* harmony import */ var _shared_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20354);
 
 
@@ -20899,6 +21056,8 @@ function adviseOnVersion({ after }, pairs, version, hasFault) {
     const manual = pairs.some(({ host }) => host.hostsHeadscale) ? (0,_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__/* .findManuallyRestartedServer */ .Iv)(after) : undefined;
     if (manual !== undefined)
         order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
+    if (!after.isEnabled)
+        order = 'fleet-role upgrades no node while fleet_role_enabled is not true.';
     const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUncheckedRelease */ .hM)(version);
     if (unchecked !== null)
         return `${order} ${unchecked.cause} ${unchecked.fix}`;
@@ -20907,9 +21066,12 @@ function adviseOnVersion({ after }, pairs, version, hasFault) {
         return `${order} See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md')}.`;
     return `${order} ${version} has a known issue with vpn-auth, so read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
 }
+function upgradesOnApply({ isEnabled, settings }) {
+    return isEnabled === true && settings?.upgradesOnApply === true;
+}
 function newSettingWarnings({ before, after }) {
     const [first] = after.hosts;
-    if (first === undefined || before.settings?.upgradesOnApply || !after.settings?.upgradesOnApply)
+    if (first === undefined || upgradesOnApply(before) || !upgradesOnApply(after))
         return [];
     const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
     const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
@@ -20917,7 +21079,7 @@ function newSettingWarnings({ before, after }) {
         const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
         return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
     }
-    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
+    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU} now takes effect, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
     return [{ code: 'version-change', message, file, line, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
 }
 function describeOutage({ servers }) {
@@ -26045,6 +26207,218 @@ function needing(permission) {
 
 /***/ }),
 
+/***/ 56255:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E7: () => (/* binding */ CheckRun),
+/* harmony export */   lH: () => (/* binding */ createCheckRunReader)
+/* harmony export */ });
+/* unused harmony export closeAbandonedCheckRun */
+/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(88545);
+/* harmony import */ var _api_errors_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95291);
+/* harmony import */ var _lost_runs_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73996);
+
+
+
+const ANNOTATIONS_PER_REQUEST = 50;
+const PROGRESS_INTERVAL = 5_000;
+class CheckRun {
+    url = null;
+    appId = null;
+    #github;
+    #target;
+    #logger;
+    #saveState;
+    #id = null;
+    #earlierRuns = [];
+    #creationDenied = false;
+    #shown = '';
+    #latest = null;
+    #timer = null;
+    #sending = Promise.resolve();
+    constructor(github, target, logger, saveState = () => { }) {
+        this.#github = github;
+        this.#target = target;
+        this.#logger = logger;
+        this.#saveState = saveState;
+    }
+    async open(output) {
+        await this.#send({ status: 'in_progress', output: toApiOutput(output) });
+        const { owner, repo } = this.#target;
+        if (this.#id === null)
+            return;
+        this.#saveState({ owner, repo, id: this.#id });
+        this.#earlierRuns = await this.#listMarkedRuns();
+    }
+    async closeLostRuns(marks) {
+        const suspects = this.#earlierRuns.filter(({ mark }) => marks.includes(mark));
+        if (suspects.length === 0)
+            return;
+        const { owner, repo } = this.#target;
+        const output = {
+            title: 'The run was lost, and a later run has finished its work.',
+            summary: `The job ended without a report, as when its runner is lost. See [the later run](${this.url}).`,
+        };
+        for (const { id, summary } of await this.#listMarkedRuns()) {
+            const isSilent = suspects.some((earlier) => earlier.id === id && earlier.summary === summary);
+            if (isSilent)
+                await completeCheckRun(this.#github, { owner, repo, id }, 'cancelled', output, this.#logger);
+        }
+    }
+    #listMarkedRuns() {
+        return (0,_lost_runs_js__WEBPACK_IMPORTED_MODULE_1__/* .listMarkedRuns */ .Lc)(this.#github, { ...this.#target, appId: this.appId }, this.#logger);
+    }
+    progress(render) {
+        if (this.#id === null)
+            return;
+        this.#latest = render;
+        this.#timer ??= setTimeout(() => {
+            this.#timer = null;
+            this.#sending = this.#sending.then(() => this.#sendProgress());
+        }, PROGRESS_INTERVAL);
+    }
+    async #sendProgress() {
+        const output = this.#latest?.();
+        this.#latest = null;
+        const text = JSON.stringify(output);
+        if (output === undefined || text === this.#shown)
+            return;
+        if (await this.#send({ output: toApiOutput(output) }))
+            this.#shown = text;
+    }
+    async close({ output, annotations, conclusion }) {
+        if (this.#timer !== null)
+            clearTimeout(this.#timer);
+        this.#latest = null;
+        const { owner, repo } = this.#target;
+        if (this.#id !== null)
+            this.#saveState({ owner, repo, id: this.#id, outcome: { conclusion, title: output.title } });
+        await this.#sending;
+        let offset = 0;
+        do {
+            const batch = annotations.slice(offset, offset + ANNOTATIONS_PER_REQUEST);
+            const body = { status: 'completed', conclusion, output: toApiOutput(output, batch) };
+            if (!(await this.#send(body)))
+                return;
+            offset += ANNOTATIONS_PER_REQUEST;
+        } while (offset < annotations.length);
+        this.#saveState(null);
+    }
+    async #send(body) {
+        if (this.#creationDenied)
+            return false;
+        const { owner, repo, name, headSha, externalId, detailsUrl } = this.#target;
+        const { checks } = this.#github.rest;
+        try {
+            const { data } = this.#id === null
+                ? await checks.create({
+                    owner,
+                    repo,
+                    name,
+                    head_sha: headSha,
+                    ...(externalId === undefined ? {} : { external_id: externalId }),
+                    ...body,
+                    ...(detailsUrl === null ? {} : { details_url: detailsUrl }),
+                })
+                : await checks.update({ owner, repo, check_run_id: this.#id, ...body });
+            this.#id = data.id;
+            this.url = data.html_url;
+            this.appId = data.app?.id ?? null;
+            return true;
+        }
+        catch (error) {
+            this.#creationDenied = this.#id === null && (0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .isDenied */ .GZ)(error);
+            const problem = this.#id === null ? 'Cannot create the check run' : 'Cannot update the check run';
+            this.#logger.notice(`${problem}. See the job summary for the report. ${(0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .describeApiError */ .gg)(error, 'checks: write')}`);
+            return false;
+        }
+    }
+}
+function createCheckRunReader(github, { owner, repo }) {
+    return (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByText */ .F)((ref) => github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }));
+}
+async function closeAbandonedCheckRun(github, { owner, repo, id, outcome }, logger) {
+    const { conclusion, title } = outcome ?? { conclusion: 'cancelled', title: 'The run was interrupted' };
+    const summary = outcome === undefined
+        ? 'The run ended without a report, and may have left a node cordoned or stopped. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.'
+        : 'The report could not be sent to this check run. See the job summary and log.';
+    await completeCheckRun(github, { owner, repo, id }, conclusion, { title, summary }, logger);
+}
+async function completeCheckRun(github, { owner, repo, id }, conclusion, output, logger) {
+    try {
+        const body = { status: 'completed', conclusion, output: toApiOutput(output) };
+        await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
+    }
+    catch (error) {
+        logger.notice(`Cannot close check run ${id}. ${(0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .describeApiError */ .gg)(error, 'checks: write')}`);
+    }
+}
+function toApiOutput(output, annotations = []) {
+    return {
+        ...output,
+        annotations: annotations.map(({ path, line, level, title, message }) => {
+            return { path, start_line: line, end_line: line, annotation_level: level, title, message };
+        }),
+    };
+}
+
+
+/***/ }),
+
+/***/ 42398:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   LJ: () => (/* binding */ defaultCheckName),
+/* harmony export */   NS: () => (/* binding */ inferOutcome),
+/* harmony export */   bH: () => (/* binding */ readEarlierRuns),
+/* harmony export */   np: () => (/* binding */ checkRunId)
+/* harmony export */ });
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
+/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(23619);
+/* harmony import */ var _state_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90022);
+
+
+
+function checkRunId(mode, { inventory, dryRun }) {
+    return `fleet-role ${mode}${dryRun ? ' preview' : ''} ${(0,_hashes_js__WEBPACK_IMPORTED_MODULE_1__/* .digest */ .b)(inventory)}`;
+}
+function defaultCheckName(mode, { inventory }) {
+    return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
+}
+function readEarlierRuns(runs, inventories) {
+    const modes = new Map();
+    for (const inventory of inventories) {
+        for (const mode of _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .MODES */ .FN) {
+            modes.set(checkRunId(mode, { inventory, dryRun: false }), mode);
+            modes.set(checkRunId(mode, { inventory, dryRun: true }), 'plan');
+            modes.set(defaultCheckName(mode, { inventory }), mode);
+        }
+    }
+    return runs
+        .toSorted((a, b) => b.id - a.id)
+        .flatMap(({ external_id: id, name, conclusion, started_at: start, completed_at: end, output }) => {
+        const mode = modes.get(id || name);
+        if (mode === undefined)
+            return [];
+        const records = (0,_state_record_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStateRecords */ .xo)(output.text ?? '');
+        const isStopped = records?.some((each) => each.isStopped) ?? output.summary?.includes('plan-differs') === true;
+        return { mode, conclusion, time: Date.parse(end ?? start ?? ''), records, isStopped };
+    });
+}
+function inferOutcome(runs) {
+    const telling = runs.filter(({ mode }) => ['apply', 'drift'].includes(mode));
+    if (telling.some(({ conclusion }) => conclusion === 'success'))
+        return 'applied';
+    if (telling.some(({ mode }) => mode !== 'drift'))
+        return 'unfinished';
+    return telling.length > 0 ? 'drifted' : 'none';
+}
+
+
+/***/ }),
+
 /***/ 76322:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -26276,6 +26650,8 @@ var dist = __webpack_require__(38815);
 var refs = __webpack_require__(78816);
 // EXTERNAL MODULE: ./lib/inventory/paths.js
 var paths = __webpack_require__(15360);
+// EXTERNAL MODULE: ./lib/state/memoize.js
+var memoize = __webpack_require__(88545);
 ;// CONCATENATED MODULE: ./lib/github/push-filter.js
 function passesFilter(push, kind, names) {
     const [selected, ignored] = [push[kind], push[`${kind}-ignore`]].map((list) => list ? [list].flat().map(String) : null);
@@ -26299,6 +26675,7 @@ function toRegExp(pattern) {
 }
 
 ;// CONCATENATED MODULE: ./lib/github/merge-effect.js
+
 
 
 
@@ -26333,13 +26710,14 @@ async function readWorkflows(files, inventory, running) {
     const contents = await files.read([...files.entries.keys()].filter(isWorkflowPath));
     const workflows = [...contents].flatMap(([path, bytes]) => {
         const text = new TextDecoder().decode(bytes);
-        return path === running || text.includes('fleet-role') ? parseWorkflow(text) : [];
+        return path === running || text.includes('fleet-role') ? parseOnce(text) : [];
     });
     const path = inventory && (0,paths/* normalizePath */.Fd)(inventory);
     if (!workflows.some(({ inventories }) => inventories.includes(path)))
         return workflows;
     return workflows.filter(({ inventories }) => inventories.length === 0 || inventories.includes(path));
 }
+const parseOnce = (0,memoize/* memoizeByText */.F)(parseWorkflow);
 function parseWorkflow(text) {
     try {
         const { on, jobs: byName = {} } = (0,dist/* parseDocument */.Tp)(text).toJS();
@@ -26547,7 +26925,7 @@ function buildLogEnding(report) {
         return [...(0,block/* textBlocks */.IH)((0,summary/* listClosingLines */.px)(report, plan)), ...next];
     });
     return sections.length > 0
-        ? [...sections, ...(0,block/* textBlocks */.IH)((0,merge_notices/* listMergeNotices */.Q)(report).flat())]
+        ? [...sections, ...(0,block/* textBlocks */.IH)((0,merge_notices/* listMergeNotices */.Qj)(report).flat())]
         : (0,block/* textBlocks */.IH)([(0,report_document/* formatTitle */.Ef)(report)]);
 }
 
@@ -26658,7 +27036,7 @@ function sourceOf({ repositoryUrl, isWorkTree, plan }) {
 async function publishReport(report, annotate, destinations) {
     const { checkRun, logger, docs } = destinations;
     const { plan, status } = report;
-    const verdict = (0,report_verdict/* computeVerdict */.z)(report);
+    const verdict = (0,report_verdict/* computeVerdict */.zG)(report);
     const hasFailed = verdict.exitCode === 1;
     if (!hasFailed)
         await checkRun?.closeLostRuns((0,lost_runs/* markChangedClusters */.NL)(report));
@@ -26676,10 +27054,12 @@ async function publishReport(report, annotate, destinations) {
     logReport(report, blocks, hasFailed, destinations);
     return verdict;
 }
-async function publishCheckRun(report, { conclusion }, annotate, { checkRun, logger, docs, pullRequest }) {
+async function publishCheckRun(report, { conclusion }, annotate, { checkRun, logger, docs, pullRequest, stateRecords }) {
     const reportKind = command_properties/* COMMANDS */.Lo[report.plan.mode].report;
     const annotations = annotate && reportKind !== 'explanation' ? buildAnnotations(report.plan, report.testMerge) : [];
     let output = checkRunOutput(report, docs);
+    if (stateRecords !== undefined)
+        output = { ...output, text: stateRecords };
     if (reportKind === 'proposal' && pullRequest !== undefined)
         output = { ...output, text: (0,reviewed_plan/* recordPlan */.BJ)(report, pullRequest) };
     await checkRun?.close({ output, annotations, conclusion });
@@ -26841,6 +27221,8 @@ var errors = __webpack_require__(14853);
 var step_properties = __webpack_require__(33378);
 // EXTERNAL MODULE: ./lib/github/api-errors.js
 var api_errors = __webpack_require__(95291);
+// EXTERNAL MODULE: ./lib/github/check-run.js
+var check_run = __webpack_require__(56255);
 // EXTERNAL MODULE: ./lib/github/hashes.js
 var hashes = __webpack_require__(23619);
 // EXTERNAL MODULE: external "node:util"
@@ -26926,6 +27308,7 @@ async function readPullRequest(github, { owner, repo }, number, fields) {
 
 
 
+
 const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w,]*) -->$/;
 function recordPlan({ plan: { inventory, clusters }, unapplied }, pullRequest) {
     const { own = clusters, alternatives = [], awaitsReview = false } = (unapplied !== 'unknown' && unapplied) || {};
@@ -26953,15 +27336,13 @@ function listRoleChanges(plan) {
         .filter(({ host, role }) => role.from !== role.to || repaired.has(host))
         .map(({ host, role }) => [plan.cluster.name, host, role.to ?? 'nobody']);
 }
-async function findReview(github, query) {
-    const { owner, repo, inventory, appId } = query;
+async function findReview(github, query, listCheckRuns = (0,check_run/* createCheckRunReader */.lH)(github, query)) {
+    const { inventory, appId } = query;
     try {
         const pull = await findMergedPullRequest(github, query);
         if ('reason' in pull)
             return { ...unreviewed(pull.reason), isDirectPush: pull.isDirectPush };
-        const runs = await github
-            .paginate(github.rest.checks.listForRef, { owner, repo, ref: pull.headRefOid, filter: 'all', per_page: 100 })
-            .catch((0,api_errors/* needing */.hB)('checks: write'));
+        const runs = await listCheckRuns(pull.headRefOid).catch((0,api_errors/* needing */.hB)('checks: write'));
         const plans = [];
         for (const { app, name, output } of runs.toSorted((a, b) => b.id - a.id)) {
             const [, pullNumber, inventoryDigest, changes = ''] = RECORD.exec(output.text ?? '') ?? [];
@@ -26989,6 +27370,78 @@ async function findReview(github, query) {
 }
 function unreviewed(reason) {
     return { includes: () => false, reason };
+}
+
+
+/***/ }),
+
+/***/ 90022:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Xo: () => (/* binding */ formatStateRecords),
+/* harmony export */   ty: () => (/* binding */ withHostNames),
+/* harmony export */   vJ: () => (/* binding */ isRecordOf),
+/* harmony export */   xo: () => (/* binding */ parseStateRecords)
+/* harmony export */ });
+/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(171);
+/* harmony import */ var _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80524);
+/* harmony import */ var _state_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51077);
+/* harmony import */ var _state_state_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(28220);
+/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(23619);
+
+
+
+
+
+const RECORDS = /^<!-- fleet-role state v1 (\[.*\]) -->$/;
+const COMMIT = /^[0-9a-f]{40,64}$/;
+const idOf = (name) => (0,_hashes_js__WEBPACK_IMPORTED_MODULE_3__/* .shortHash */ .B)(name).slice(0, 10);
+function formatStateRecords(states, { plan }) {
+    const stored = [...states].flatMap((state) => {
+        const record = (0,_state_state_record_js__WEBPACK_IMPORTED_MODULE_2__/* .recordState */ .D)(new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A(state));
+        if (record === null)
+            return [];
+        const { name } = state.desired.cluster;
+        const refusals = plan.clusters.flatMap((each) => (each.cluster.name === name ? each.refusals : []));
+        const nodes = [...Map.groupBy(record.nodes, ([, node]) => JSON.stringify(node))].map(([node, group]) => ({
+            ...JSON.parse(node),
+            hosts: group.map(([host]) => idOf(host)).join(),
+        }));
+        return [{ cluster: idOf(name), ...record, isStopped: refusals.some(({ code }) => code === 'plan-differs'), nodes }];
+    });
+    const json = JSON.stringify(stored).replaceAll('>', '\\u003e');
+    return `<!-- fleet-role state v1 ${json.length > _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .LIMITS */ .b1.checkRun ? '[]' : json} -->`;
+}
+function parseStateRecords(text) {
+    try {
+        const stored = JSON.parse(RECORDS.exec(text)?.[1] ?? '');
+        return stored.every(isWellFormed) ? stored : null;
+    }
+    catch {
+        return null;
+    }
+}
+function isWellFormed({ applied, begun, halted, maintenance, wayBack, nodes }) {
+    const ofNodes = nodes.flatMap(({ release, tried, marks }) => [release, tried, ...marks.values()]);
+    return (begun.concat(applied ?? []).every((commit) => typeof commit === 'string' && COMMIT.test(commit)) &&
+        [halted, maintenance?.target, wayBack?.release, ...ofNodes].every((each) => typeof (each ?? '') === 'string') &&
+        nodes.every(({ hosts }) => typeof hosts === 'string') &&
+        (maintenance === undefined || _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_4__/* .MAINTENANCE_MODES */ .l.includes(maintenance.mode)) &&
+        !Number.isNaN(new Date(wayBack?.savedAt ?? 0).getTime()));
+}
+function isRecordOf({ cluster }, names) {
+    return names.some((name) => idOf(name) === cluster);
+}
+function withHostNames(stored, hosts) {
+    const byId = new Map(stored.nodes.flatMap((node) => node.hosts.split(',').map((id) => [id, node])));
+    const nodes = new Map();
+    for (const name of hosts) {
+        const node = byId.get(idOf(name));
+        if (node !== undefined)
+            nodes.set(name, node);
+    }
+    return { ...stored, nodes };
 }
 
 
@@ -30867,6 +31320,17 @@ const STATUS_CODES = (/* unused pure expression or super */ null && ([
 
 /***/ }),
 
+/***/ 171:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   l: () => (/* binding */ MAINTENANCE_MODES)
+/* harmony export */ });
+const MAINTENANCE_MODES = ['restart', 'upgrade'];
+
+
+/***/ }),
+
 /***/ 33378:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -31132,7 +31596,7 @@ function forecastUpgrade(input, intent, observed, apply) {
         return null;
     if (apply.refusals.length > 0 || (isOffline && base === null))
         return null;
-    const state = settle((0,plan_steps/* planSteps */.Dv)((0,make_plan/* startingState */.wC)(input, intent, observed)).end, input.baseCommit);
+    const state = settle((0,plan_steps/* planSteps */.Dv)((0,make_plan/* startingState */.wC)(input, intent, observed)).end, input);
     if (!(0,after_apply/* isUpgradeDue */.nc)(new state_facts/* Facts */.A(state)))
         return null;
     const plan = (0,make_plan/* makePlan */.Cs)({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
@@ -31140,16 +31604,16 @@ function forecastUpgrade(input, intent, observed, apply) {
     const results = isOffline ? checkUpgradeOffline(scope, input.desired) : (0,node_operations/* checkNodeOperation */.a)(scope);
     return (0,plan_plan/* withPreflight */.yi)(plan, { ran: false, results: (0,evaluate/* decideOutcomes */.M)(scope, results) });
 }
-function settle(end, baseCommit) {
+function settle(end, input) {
     const facts = new state_facts/* Facts */.A(end);
     const { cluster } = end.desired;
     const { record } = facts.members;
     const { head: commit, repository } = end.intent;
     const isRecorded = (0,plan_plan/* unguardedServers */.Qs)(end).length === 0;
     const recorded = isRecorded
-        ? { ...record, commit, repository, pending: (0,pending_work/* workAfterSuccess */.D$)(facts, baseCommit) }
+        ? { ...record, commit, repository, pending: (0,pending_work/* workAfterSuccess */.D$)(facts, input.baseCommit) }
         : record;
-    const servers = (0,api/* changeApiResponses */.PD)(facts, { record: (0,known/* known */.eO)(recorded), ...assumeVersions(facts) });
+    const servers = (0,api/* changeApiResponses */.PD)(facts, { record: (0,known/* known */.eO)(recorded), ...assumeVersions(facts, input) });
     const pairs = new Map(cluster.hosts.map((host) => [host.name, host]));
     return {
         desired: (0,desired/* desiredState */.Iq)(cluster, cluster, pairs, [], () => null),
@@ -31157,14 +31621,16 @@ function settle(end, baseCommit) {
         intent: (0,after_apply/* asUpgradeAfterApply */.VY)(end.intent, [cluster.name]),
     };
 }
-function assumeVersions({ hosts, members, state }) {
+function assumeVersions({ hosts, members, state }, { recorded }) {
     if (members.nodes === null)
         return {};
     const nodes = new Map(members.nodes);
     for (const { host, node, entry } of hosts) {
         if (node === null || node.version !== null)
             continue;
-        const before = state.observed.isLive ? null : (0,k3s_version/* parseK3sVersion */.$t)(entry.before?.k3sVersion?.text ?? '');
+        const before = state.observed.isLive
+            ? null
+            : (0,k3s_version/* parseK3sVersion */.$t)(recorded?.nodes.get(host.name)?.release ?? entry.before?.k3sVersion?.text ?? '');
         nodes.set((0,host_to_node_mapping/* assumedNodeName */.kk)(host), { ...node, version: before?.text ?? host.k3sVersion?.text ?? null });
     }
     return { nodes: (0,known/* known */.eO)(nodes) };
@@ -32837,6 +33303,8 @@ var host_to_node_mapping = __webpack_require__(42826);
 var cluster = __webpack_require__(18716);
 // EXTERNAL MODULE: ./lib/state/observed/known.js
 var known = __webpack_require__(88313);
+// EXTERNAL MODULE: ./lib/state/state-record.js
+var state_record = __webpack_require__(28220);
 // EXTERNAL MODULE: ./lib/plan/apply/container-settings.js
 var container_settings = __webpack_require__(68709);
 ;// CONCATENATED MODULE: ./lib/plan/inputs/offline-assumptions.js
@@ -32849,34 +33317,41 @@ var container_settings = __webpack_require__(68709);
 
 
 
+
 const ASSUMED = 'the cluster';
 const LOST = { kind: 'unreachable', message: 'The edit declares it lost.' };
+const CRASHING = { state: 'starting', isCrashLooping: true };
+const STOPPED = { state: 'stopped' };
 const memberNameOf = (host) => `${(0,host_to_node_mapping/* assumedNodeName */.kk)(host)}-assumed`;
-function assumeBase(desired, rollsOut = false) {
+function assumeBase(desired, rollsOut = false, recorded) {
     const { base, hosts } = desired;
     const byConnection = new Map(hosts.map(({ before }) => [before?.connection, before]));
     const baseHosts = (base?.hosts ?? []).flatMap((host) => byConnection.get(host.connection) ?? []);
     const baseServers = baseHosts.filter(({ role }) => role === 'server');
     const lost = new Set(hosts.filter((entry) => (0,declared_lost/* isDeclaredLost */.H)(desired, entry)).map(({ host }) => host.name));
     const gone = new Set(hosts.filter((entry) => entry.addressTakenBy !== undefined).map(({ host }) => host.name));
-    const isUp = ({ name }) => !lost.has(name) && !gone.has(name);
+    const isUp = ({ name }) => !lost.has(name) && !gone.has(name) && !recorded?.away?.includes(name);
+    const recordOf = ({ name }) => recorded?.nodes.get(name) ?? { marks: [] };
+    const works = (host) => isUp(host) && !recordOf(host).marks.includes('down');
     const isEtcd = base?.datastore !== 'sqlite' || (0,assumed_datastore/* correctsDatastore */.xf)(desired);
     const isManaged = base?.isEnabled === true;
-    const nodes = baseHosts.map((host) => [(0,host_to_node_mapping/* assumedNodeName */.kk)(host), assumeNode(host.role, isUp(host))]);
+    const nodes = baseHosts.map((host) => [(0,host_to_node_mapping/* assumedNodeName */.kk)(host), assumeNode(host.role, works(host), recordOf(host))]);
     const response = {
         identity: (0,known/* known */.eO)(ASSUMED),
         members: isEtcd ? (0,known/* known */.eO)(assumeMembers(baseServers, lost)) : (0,known/* unknown */.L5)('a SQLite cluster has no etcd members'),
         ready: (0,known/* known */.eO)(true),
         nodes: (0,known/* known */.eO)(new Map(nodes)),
-        record: (0,known/* known */.eO)(isManaged ? { commit: ASSUMED, repository: '' } : null),
+        record: (0,known/* known */.eO)(isManaged ? assumeApplyRecord(baseHosts, isEtcd, recorded) : null),
     };
-    const observe = (entry) => (0,state_desired/* observationIfAddressTaken */.lO)(entry) ?? (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }) : LOST);
-    const responding = hosts.filter(({ host, before }) => before?.role === 'server' && isUp(host));
+    const observe = (entry) => (0,state_desired/* observationIfAddressTaken */.lO)(entry) ??
+        (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)) : LOST);
+    const responding = hosts.filter(({ host, before }) => before?.role === 'server' && works(host));
     return {
         isLive: false,
+        time: recorded?.readAt ?? 0,
         hosts: new Map(hosts.map((entry) => [entry.host.name, observe(entry)])),
         servers: new Map(responding.map(({ host }) => [host.name, response])),
-        activity: new Map(baseServers.map((host) => [memberNameOf(host), isUp(host) ? 'active' : 'silent'])),
+        activity: new Map(baseServers.map((host) => [memberNameOf(host), works(host) ? 'active' : 'silent'])),
         done: [],
     };
 }
@@ -32890,11 +33365,43 @@ function assumeMembers(servers, lost) {
         learner: false,
     }));
 }
-function assumeNode(role, ready) {
-    const node = { ...cluster/* PLAIN_NODE */.O, ready };
+function assumeApplyRecord(hosts, isEtcd, recorded) {
+    const { halted, maintenance, wayBack } = recorded ?? {};
+    const [holder] = (0,state_record/* listMarked */.X)(recorded, 'backup');
+    const [current] = (0,state_record/* listMarked */.X)(recorded, 'active');
+    const host = hosts.find(({ name }) => name === current);
+    const member = host?.role === 'server' && isEtcd ? memberNameOf(host) : null;
+    const attempt = { instance: '', member, guarded: true, deadline: null, failed: true };
+    return {
+        commit: ASSUMED,
+        repository: '',
+        haltedUpgrade: halted,
+        wayBack: wayBack && { ...wayBack, backup: holder === undefined ? null : `${holder}:/…` },
+        maintenance: maintenance && {
+            ...maintenance,
+            host: (0,state_record/* listMarked */.X)(recorded, 'named')[0] ?? null,
+            clusters: [],
+            snapshot: null,
+            pending: (0,state_record/* listMarked */.X)(recorded, 'pending'),
+            finished: (0,state_record/* listMarked */.X)(recorded, 'finished'),
+            active: current === undefined ? null : { ...attempt, host: current },
+        },
+    };
+}
+function assumeNode(role, ready, { release, tried, marks }) {
+    const [isCordoned, isTakenOut] = [marks.includes('cordoned'), marks.includes('taken-out')];
+    const node = {
+        ...cluster/* PLAIN_NODE */.O,
+        ready,
+        version: release ?? null,
+        unschedulable: isCordoned || isTakenOut,
+        cordonedBy: isCordoned ? ASSUMED : null,
+        takenOut: isTakenOut ? { since: null, keepsCordon: false } : undefined,
+        beforeRestart: tried === undefined ? undefined : { version: release, target: tried },
+    };
     return role === 'server' ? { ...node, isVoter: true, hasServerMetadata: true } : node;
 }
-function assumeHost({ host, before }, { isEtcd, isManaged, rollsOut }) {
+function assumeHost({ host, before }, { isEtcd, isManaged, rollsOut }, { marks }) {
     const runningRole = before?.role ?? null;
     const joinUrl = before?.joinUrlFile ?? before?.joinUrl ?? '';
     const container = rollsOut && before?.runtime === 'compose' ? before : null;
@@ -32905,6 +33412,7 @@ function assumeHost({ host, before }, { isEtcd, isManaged, rollsOut }) {
         guarded: !(lacksGuards && role === runningRole),
         restarts: 0,
         instance: '',
+        ...(role === runningRole && marks.includes('down') && (marks.includes('crashing') ? CRASHING : STOPPED)),
     });
     const settings = container === null ? { joinUrl } : (0,container_settings/* assumedSettings */.m)(host, container, joinUrl);
     const serverDatastore = isEtcd ? 'etcd' : 'sqlite';
@@ -33052,7 +33560,7 @@ function headscaleNotes(facts) {
         return isLeftOut ? note(`${(0,collection_headscale/* explainManualRestart */.Hb)(host)} ${(0,collection_headscale/* adviseManualRestart */.Uo)('restart')}`) : [];
     }
     const declared = host.host.k3sVersion?.text ?? '';
-    const running = observed.isLive ? host.node?.version : host.entry.before?.k3sVersion?.text;
+    const running = host.node?.version ?? (observed.isLive ? null : host.entry.before?.k3sVersion?.text);
     if (!(0,k3s_version/* isOlderThan */.UM)(running ?? '', declared))
         return (0,headscale/* headscaleServer */.i)(facts).map((found) => (0,finding/* findingToNotice */.jO)('hosts-headscale', found));
     const command = (0,option_names/* commandFor */.Fw)((0,progress/* upgradesOnApply */.$c)(facts) ? 'apply' : 'upgrade');
@@ -33248,6 +33756,7 @@ function maintenanceGoal(facts, request, steps) {
         versions: [...new Set(versions)],
         previousVersions: [...new Set(hosts.flatMap((name) => facts.host(name)?.node?.version ?? []))],
         replacedTarget: record !== null && (0,select_hosts/* retargetsRecord */.X4)(facts, request, record) ? record.target : null,
+        isOrdered: facts.state.observed.isLive,
         outcome: (0,outcome/* computeOutcome */.S)(facts, steps),
     };
 }
@@ -33348,7 +33857,8 @@ function classifyUpkeep(steps) {
     return areAll('await-ready', 'settle', 'await-workloads') ? 'verify' : 'repair';
 }
 function goalOfSteps(kind, steps) {
-    return (0,outline_goals/* mergeGoals */.xc)(steps.map((step) => ({ kind, hosts: [step.host], release: releaseOf(step) })));
+    const byHost = [...Map.groupBy(steps, ({ host }) => host)];
+    return (0,outline_goals/* mergeGoals */.xc)(byHost.map(([host, own]) => ({ kind, hosts: [host], release: own.map(releaseOf).find(Boolean) })));
 }
 function releaseOf(step) {
     return step.action === 'restart-service' && !step.isRollback ? step.version : undefined;
@@ -33461,8 +33971,9 @@ function makePlan(input, intent, observed) {
         preflight: isOffline ? { ran: false, results: (0,evaluate/* decideOutcomes */.M)(scope, (0,client_endpoints/* checkClientEndpoints */.O)(scope)) } : check/* NOT_RUN */.OG,
     };
 }
-function startingState({ desired }, intent, observed) {
-    return { desired, intent, observed: observed ?? assumeBase(desired, (0,restart_rollout/* rolloutScope */.w)({ desired, intent }) !== 'none') };
+function startingState({ desired, recorded }, intent, observed) {
+    const rollsOut = (0,restart_rollout/* rolloutScope */.w)({ desired, intent }) !== 'none';
+    return { desired, intent, observed: observed ?? assumeBase(desired, rollsOut, recorded) };
 }
 function planObserved(state) {
     const planned = (0,plan_steps/* planSteps */.Dv)(state);
@@ -35796,7 +36307,8 @@ function withRunningVersions(cluster, facts) {
     const otherWarnings = cluster.warnings.filter((each) => !isAboutVersions(each));
     if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[intent.mode].upgrades)
         return { ...cluster, warnings: otherWarnings };
-    if (!observed.isLive || facts.members.nodes === null)
+    const areKnown = observed.isLive ? facts.members.nodes !== null : facts.hosts.some(({ node }) => node?.version);
+    if (!areKnown)
         return cluster;
     const edits = new Map(cluster.versionChanges?.flatMap((change) => change.hosts.map((name) => [name, change])));
     const pending = facts.hosts.flatMap((host) => pendingChange(facts, host, edits.get(host.name)) ?? []);
@@ -41932,16 +42444,19 @@ async function relateHead(repository, head, commit) {
 
 // EXTERNAL MODULE: ./lib/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(32894);
+// EXTERNAL MODULE: ./lib/github/earlier-runs.js
+var earlier_runs = __webpack_require__(42398);
 // EXTERNAL MODULE: ./lib/reconcile/assess/origin.js
 var assess_origin = __webpack_require__(81693);
 ;// CONCATENATED MODULE: ./lib/reconcile/assess/review.js
 
 
 
+
 const hostIn = (cluster, name) => cluster.hosts.find((host) => host.name === name);
 const declaredRole = (cluster, host) => hostIn(cluster, host)?.role ?? 'nobody';
 const declaredAddress = (cluster, host) => hostIn(cluster, host)?.connection.host;
-async function findReviewedChanges(input, record, { isOnlyForMerges, findPullRequest, findApplyOutcome }, { fleets, repository }) {
+async function findReviewedChanges(input, record, { isOnlyForMerges, findPullRequest, listEarlierRuns }, { fleets, repository }) {
     const { cluster, hosts } = input.desired;
     const { commit: head, inventory } = fleets.head;
     const { removed = [], commits: unfinished = [], deferred = [] } = record?.pending ?? {};
@@ -41950,15 +42465,22 @@ async function findReviewedChanges(input, record, { isOnlyForMerges, findPullReq
     const ofHead = await findPullRequest([head], inventory);
     const accepted = new Set();
     const reasons = new Set();
-    const hadFailed = async (commits) => {
-        if (findApplyOutcome === undefined || ofHead.mergedAt === undefined)
+    const hadFailed = async ({ commits, isDirectPush = false }) => {
+        const earlier = commits.filter((each) => each !== head);
+        if (listEarlierRuns === undefined || ofHead.mergedAt === undefined || earlier.length === 0)
             return false;
-        for (const commit of commits.filter((each) => each !== head)) {
-            const outcome = await findApplyOutcome(commit, { before: ofHead.mergedAt });
+        const mergedAt = Date.parse(ofHead.mergedAt);
+        let hasRuns = false;
+        for (const commit of earlier) {
+            const runs = await listEarlierRuns(commit);
+            if (runs === null)
+                return true;
+            const outcome = (0,earlier_runs/* inferOutcome */.NS)(runs.filter(({ conclusion, time }) => conclusion !== null && time < mergedAt));
             if (outcome !== 'none')
                 return outcome !== 'applied';
+            hasRuns ||= (0,earlier_runs/* inferOutcome */.NS)(runs) !== 'none';
         }
-        return false;
+        return isDirectPush && !hasRuns;
     };
     const check = async (host, change, declarations) => {
         const comparisons = declarations.map((read) => (0,assess_origin/* compareWithHead */.i)(cluster, (each) => read(each, host), fleets));
@@ -41972,7 +42494,7 @@ async function findReviewedChanges(input, record, { isOnlyForMerges, findPullReq
             if (ofOrigin !== null)
                 reasons.add(ofOrigin.reason);
         }
-        else if (ofOrigin !== null && !isExpected && (await hadFailed(ofOrigin.commits))) {
+        else if (ofOrigin !== null && !isExpected && (await hadFailed(ofOrigin))) {
             reasons.add(`${ofHead.reason} The change is from commit ${ofOrigin.commits[0]?.slice(0, 12)}, whose apply has not succeeded.`);
         }
         else
@@ -42077,6 +42599,7 @@ async function assess(declared, options, knownHosts) {
     const input = (0,former_hosts/* withoutUnrelatedFormerHosts */.f)(extended, factsOf({ input: extended, intent, observed: second }));
     const observed = await updateObservation(second, extended, input, options);
     const facts = factsOf({ input, intent, observed });
+    options.onObserved?.(facts.state);
     const { apiServers } = facts.members;
     const isRecordUnreadable = record === null && apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
     const ancestry = isRecordUnreadable
@@ -45555,7 +46078,7 @@ const RULES = [
     { when: hasOnlyRefusalsToReport, summarize: summarizeRefused },
     { when: (_report, plan) => plan.steps.length === 0, summarize: summarizeNoSteps },
     { when: _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui, summarize: summarizeUnfinished },
-    { when: _verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g, summarize: summarizeApplied },
+    { when: _verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl, summarize: summarizeApplied },
 ];
 function summarizeApply(report, plan, findings) {
     const rule = RULES.find(({ when }) => when(report, plan));
@@ -45574,7 +46097,7 @@ function isWholePlanBlocked({ preflight, refusals, purpose, drift }) {
 function hasOnlyRefusalsToReport(report, plan) {
     if (plan.refusals.length === 0)
         return false;
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g)(report) && (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'restore-quorum'))
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl)(report) && (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'restore-quorum'))
         return true;
     const hasOtherGoals = withoutRefusedGoals(plan).purpose.length > 0;
     const startsK3s = plan.impact.restarted.length > 0 || plan.impact.started.length > 0;
@@ -45593,7 +46116,7 @@ function summarizeBlocked(report, plan, { firstFinding }) {
 function describeBlocked(report, plan) {
     const makesProgress = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .listChangedHosts */ .m1)(report, plan).length > 0;
     const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g)(report))
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl)(report))
         return `${blocked} ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
     const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .countDoneSteps */ .dV)(plan.steps);
     if (done === 0)
@@ -45621,7 +46144,7 @@ function summarizeNoSteps(report, plan, { firstFinding }) {
 function describeForgottenHosts(report, { forgottenHosts: hosts }) {
     if (hosts === undefined || (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report))
         return [];
-    const verb = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g)(report) ? 'Forgot' : 'Forget';
+    const verb = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl)(report) ? 'Forgot' : 'Forget';
     return [
         `${verb} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)(hosts, hosts.length)}, which the inventory no longer lists and fleet-role cannot reach.`,
         `No later run will stop k3s there, so wipe ${hosts.length === 1 ? 'the' : 'each'} machine before it returns to the network.`,
@@ -45707,7 +46230,7 @@ function summarizeDrainOrUncordon(report, goal, plan, { firstFinding, preflight 
     if (plan.steps.length === 0)
         return { body: [`Nothing to do: ${host} is in service.`, ...firstFinding] };
     const caveats = isDrain ? describeShutdownRisks(goal, plan) : describeRemainingCordon(goal, plan);
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report)) {
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report)) {
         const body = [(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)(plan), ...describeImpact(plan), ...caveats, ...firstFinding, ...preflight];
         return { body, closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_6__/* .NOTHING_CHANGED */ .D] };
     }
@@ -45725,7 +46248,7 @@ function describeIncompleteDrain({ hosts: [host], wasTakenOut }) {
 }
 function describeRefusedUncordon(report, host, { steps }) {
     const refused = `${host} cannot return to service yet.`;
-    const hasRun = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report);
+    const hasRun = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report);
     const removesMark = steps.some(({ action, state }) => action === 'take-back' && (state === 'done' || !hasRun));
     if (!removesMark)
         return refused;
@@ -45813,7 +46336,7 @@ function summarizePurge(report, goal, plan, findings) {
             return { body: [...refusal, 'Nothing was deleted.'] };
         return { body: [`Nothing to do: ${host} has no files of a former server to delete.`] };
     }
-    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .g)(report)) {
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .gl)(report)) {
         return { body: [...refusal, `Deleted the former server's CA keys, datastores and snapshots on ${host}.`] };
     }
     const snapshotHost = plan.steps.find(({ action }) => action === 'snapshot')?.host;
@@ -45869,7 +46392,7 @@ function summarizeRecovery(report, goal, plan, findings) {
     const { risks } = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .selectFindings */ .RN)(plan);
     const finalVoters = goal.kind === 'recover' ? steps.at(-1)?.voters?.after : undefined;
     const members = finalVoters === undefined ? [] : [`etcd members afterwards: ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(finalVoters)}.`];
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .g)(report))
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .gl)(report))
         return { body: [...refusal, purpose, EXPERIMENTAL_RECOVERY_NOTICE, ...risks, ...members] };
     if (isRefused)
         return { body: [...refusal, `Unfinished: ${purpose}`] };
@@ -45921,7 +46444,7 @@ function summarizeMaintenance(report, goal, plan, findings) {
     }
     if (steps.length === 0)
         return { body: [describeNothingToDo(goal, plan), ...firstFinding] };
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .executesSteps */ .g)(report))
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .executesSteps */ .gl)(report))
         return summarizeDryRun(goal, plan, findings);
     const result = isPartial ? 'Partly done' : 'Done';
     const ranCommand = goal.request.allowsUnchanged && !goal.request.abandons && goal.hosts.length > 0;
@@ -46293,7 +46816,7 @@ const KEY_STEPS = [
 function stepTableBlocks(report, steps) {
     if (steps.length === 0)
         return [];
-    const showsState = (0,verdict/* executesSteps */.g)(report);
+    const showsState = (0,verdict/* executesSteps */.gl)(report);
     const showsVoters = steps.some(({ voters }) => voters !== null);
     const head = ['', 'step'];
     if (showsState)
@@ -46394,8 +46917,8 @@ function describeMainCluster(report) {
     const chosen = (0,drift/* findWorstCluster */.b)(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
     if (chosen === undefined)
         return 'No cluster was found.';
-    const [notice] = (0,merge_notices/* listMergeNotices */.Q)(report);
-    if (notice !== undefined && refused === undefined)
+    const [notice] = (0,merge_notices/* listMergeNotices */.Qj)(report);
+    if (notice !== undefined && (refused === undefined || refused.basis?.refusal === 'part-of-repair'))
         return notice[0];
     const isInherited = refused !== undefined && report.isPullRequest && report.sameInventory && !plan.observed;
     const result = `${isInherited ? 'Already on the base branch: ' : ''}${(0,summary_summary/* describeResult */.dy)(report, chosen)}`;
@@ -46426,7 +46949,7 @@ function buildContent(report) {
     const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report) : undefined;
     const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
     const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan));
-    const notices = (0,merge_notices/* listMergeNotices */.Q)(report).map((lines) => ({ kind: 'text', lines, hasHeadline: true }));
+    const notices = (0,merge_notices/* listMergeNotices */.Qj)(report).map((lines) => ({ kind: 'text', lines, hasHeadline: true }));
     const changes = (0,block/* textBlocks */.IH)(report.plan.clusters.length > 1 ? (0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report) : []);
     return [...summary, ...details, ...changes, ...notices, ...sections, buildFooter(report, unchanged)];
 }
@@ -46447,7 +46970,7 @@ function buildSection(report, plan) {
 function summaryBlocks(report, plan, summary) {
     if (summary.length === 0)
         return [];
-    const showsPlan = !(0,verdict/* executesSteps */.g)(report) && plan.steps.length > 0;
+    const showsPlan = !(0,verdict/* executesSteps */.gl)(report) && plan.steps.length > 0;
     const opensWithPurpose = summary[0] === (0,purpose/* describePurpose */.S)(plan);
     return [{ kind: 'text', lines: summary, hasHeadline: (showsPlan && opensWithPurpose) || (0,apply/* lacksReview */.vT)(plan) }];
 }
@@ -46494,8 +47017,8 @@ function describeComparison(report) {
     const assumed = report.skippedBase
         ? `that commit, because the later commit ${shortenCommit(report.skippedBase)} is not known to be applied`
         : 'the base commit';
-    return (`${comparison} This plan is offline: hosts were not contacted, ` +
-        `and are assumed to be healthy and to match ${assumed}.`);
+    const offline = `This plan is offline: hosts were not contacted, and are assumed to be healthy and to match ${assumed}.`;
+    return [comparison, offline, ...(0,merge_notices/* describeStateRecords */.pO)(report)].join(' ');
 }
 function describeBase({ plan: { base, clusters } }) {
     if (base !== null)
@@ -47342,7 +47865,7 @@ function isUnchanged(plan) {
     const hasDriftHeadline = Boolean(plan.drift?.headline);
     if (!plan.cluster.valid || hasDriftHeadline)
         return false;
-    const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies];
+    const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies, plan.basis?.mayRestart ?? []];
     return lists.every((list) => list.length === 0);
 }
 function listReportedFailures({ failures, cancelled }) {
@@ -47508,9 +48031,11 @@ function formatReplaced(removed) {
 /* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(40906);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(18297);
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33378);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(55975);
-/* harmony import */ var _parts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(11951);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60975);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(55975);
+/* harmony import */ var _parts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11951);
+
 
 
 
@@ -47530,7 +48055,7 @@ function describeHowToApply(report, plan) {
     if (plan.refusals.length > 0)
         return [`The other changes can be applied. ${duration}`];
     const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-    if (report.merge?.effect === 'other-branch' || awaitsReview)
+    if (report.merge?.effect === 'other-branch' || awaitsReview || (0,_verdict_js__WEBPACK_IMPORTED_MODULE_8__/* .awaitsOperator */ .Wn)(report))
         return [duration];
     const added = listHostsToInstall(report, plan);
     if (added.length > 0) {
@@ -47542,7 +48067,7 @@ function describeHowToApply(report, plan) {
     if (plan.preview || (report.isDraft && prerequisite === null))
         return [duration];
     if (reportKind !== 'proposal')
-        return [`${_parts_js__WEBPACK_IMPORTED_MODULE_9__/* .NOTHING_CHANGED */ .D} ${duration}`];
+        return [`${_parts_js__WEBPACK_IMPORTED_MODULE_10__/* .NOTHING_CHANGED */ .D} ${duration}`];
     const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
     return [`${merge}${describeAfterMerge(report)} ${duration}`];
 }
@@ -47565,7 +48090,7 @@ function describeAfterMerge({ merge }) {
 }
 function describeDuration({ steps }) {
     const waits = (0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_7__/* .listHostsOfSelectedSteps */ .dv)(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
-    return `The apply takes about ${(0,_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .formatTypicalDuration */ .Eo)(steps)}${waits}.`;
+    return `The apply takes about ${(0,_impact_js__WEBPACK_IMPORTED_MODULE_9__/* .formatTypicalDuration */ .Eo)(steps)}${waits}.`;
 }
 function canInstallFromThisBranch({ cluster, changes }, added) {
     if (added.some(({ role }) => role.to === 'server'))
@@ -47614,7 +48139,7 @@ function adviseSeparatePullRequest(cluster, added) {
         'inventory would change etcd without the lock, preflight checks or a snapshot.');
 }
 function formatHosts(changes) {
-    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .formatList */ .ki)(changes.map(({ host }) => host));
+    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .formatList */ .ki)(changes.map(({ host }) => host));
 }
 function describeMergePrerequisite({ warnings, hosts }) {
     if (warnings.some(({ code }) => code === 'cannot-connect'))
@@ -47631,6 +48156,7 @@ function describeMergePrerequisite({ warnings, hosts }) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Eo: () => (/* binding */ formatTypicalDuration),
+/* harmony export */   F5: () => (/* binding */ describePossibleRestarts),
 /* harmony export */   TT: () => (/* binding */ describeDisruption),
 /* harmony export */   ZL: () => (/* binding */ describeAvailability)
 /* harmony export */ });
@@ -47647,12 +48173,19 @@ function describeMergePrerequisite({ warnings, hosts }) {
 
 
 function describeDisruption(plan, isObserved = true) {
-    const added = isObserved ? [] : listHostsWithGoal(plan, 'add-agent');
-    const containers = plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose');
-    if (containers.length === 0)
-        return describeKnownDisruption(plan, 'Nothing');
-    const restart = `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(containers))} may be drained and restarted once, to activate the guards.`;
-    return `${restart} ${describeKnownDisruption(plan, 'Nothing else')}`;
+    const possible = isObserved ? [] : describePossibleRestarts(plan);
+    return [...possible, describeKnownDisruption(plan, possible.length > 0 ? 'Nothing else' : 'Nothing')].join(' ');
+}
+function describePossibleRestarts(plan) {
+    const added = listHostsWithGoal(plan, 'add-agent');
+    const containers = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'));
+    const others = plan.basis?.mayRestart.filter((name) => !containers.includes(name)) ?? [];
+    const sentences = [];
+    if (containers.length > 0)
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
+    if (others.length > 0)
+        sentences.push(`The apply may restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
+    return sentences;
 }
 function describeKnownDisruption(plan, nothing) {
     const { drained, restarted, stopped, interrupted } = plan.impact;
@@ -47939,7 +48472,7 @@ function describeInterruption(report, invocation) {
         ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? (0,drain_and_uncordon/* describeIncompleteDrain */.I)(goal) : [])),
         hasFailed ? describeChangedNodes(report, host) : '',
     ];
-    const choices = plan !== undefined && (0,verdict/* executesSteps */.g)(report) ? listChoices(report, plan, invocation) : [];
+    const choices = plan !== undefined && (0,verdict/* executesSteps */.gl)(report) ? listChoices(report, plan, invocation) : [];
     const lines = [opening, cause ?? '', state.join(' ').trim()].filter((line) => line !== '');
     const outOfService = hasFailed ? [] : (0,node_states/* nameNodesOutOfService */.z0)(clusters);
     return {
@@ -48013,20 +48546,56 @@ function describeWayBack(plan) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: () => (/* binding */ listMergeNotices)
+/* harmony export */   Qj: () => (/* binding */ listMergeNotices),
+/* harmony export */   SO: () => (/* binding */ adviseNewRecord),
+/* harmony export */   pO: () => (/* binding */ describeStateRecords)
 /* harmony export */ });
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61042);
 /* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66835);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77503);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(60975);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77503);
+
+
 
 
 
 
 
 function listMergeNotices(report) {
-    return [describeOtherBranch(report), describeMovedBase(report), describeUnapplied(report)].filter((notice) => notice !== null);
+    const notices = [describeOtherBranch, describeMovedBase, describeUnapplied, describeRecordedState];
+    return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
+}
+function describeRecordedState({ plan: { clusters } }) {
+    if (clusters.some(({ basis }) => basis?.refusal === 'part-of-repair'))
+        return ['The merge alone does not finish the repair.', 'Merge this, and then follow the advice below.'];
+    const waiting = clusters.find(({ basis }) => basis?.awaited);
+    if (waiting !== undefined) {
+        const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(waiting.basis?.awaited?.hosts ?? []);
+        return [`The apply of this merge is refused while ${hosts} cannot be reached.`, adviseNewRecord(waiting)];
+    }
+    const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
+    if (plan === undefined)
+        return null;
+    return [`Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan)}`, adviseNewRecord(plan)];
+}
+function describeStateRecords({ plan: { clusters } }) {
+    const bases = clusters.flatMap(({ basis, cluster }) => (cluster.isEnabled && basis) || []);
+    const times = bases.flatMap(({ takenAt }) => (takenAt === undefined ? [] : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTime */ .fU)(takenAt / 1000)));
+    if (times.length > 0)
+        return [`The plan starts from the state that was recorded at ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)([...new Set(times)])}.`];
+    if (bases.some(({ isAtWork }) => isAtWork))
+        return ['A run is still at work, and may change what the merge does.'];
+    return bases.length === 0 ? [] : ['No state record was found, so the k3s version of each node is assumed.'];
+}
+function adviseNewRecord({ basis }) {
+    const fix = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
+        action: `run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}, and then this check again`,
+        cli: "run the workflow's mode status on GitHub, and then this command again",
+    });
+    return `That follows from the state at ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTime */ .fU)((basis?.takenAt ?? 0) / 1000)}. If the cluster has changed since, ${fix}.`;
 }
 function describeOtherBranch({ merge, plan }) {
     if (merge?.effect !== 'other-branch' || plan.clusters.every(_select_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .isUnchanged */ ._5))
@@ -48042,14 +48611,15 @@ function describeMovedBase({ movedBase }) {
     const { branch, files } = movedBase;
     return [
         `This plan is out of date, because the inventory has changed on ${branch}.`,
-        `The plan lacks the latest changes of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(files)}. Update this branch to see what the merge will do.`,
+        `The plan lacks the latest changes of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(files)}. Update this branch to see what the merge will do.`,
     ];
 }
-function describeUnapplied({ unapplied, skippedBase, plan: { clusters }, }) {
+function describeUnapplied(report) {
+    const { unapplied, skippedBase } = report;
     if (!unapplied || unapplied === 'unknown')
         return null;
     const { retried, alternatives, origin, wasTried, awaitsReview, isBaseValid } = unapplied;
-    const state = wasTried ? 'whose apply has not succeeded' : 'whose apply has not started on GitHub';
+    const state = wasTried ? 'whose apply has not succeeded' : 'for which GitHub shows no apply';
     const cause = `That change is from commit ${origin.slice(0, 12)}, ${state}.`;
     if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
         const again = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
@@ -48062,16 +48632,17 @@ function describeUnapplied({ unapplied, skippedBase, plan: { clusters }, }) {
         ];
     }
     if (awaitsReview) {
+        const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .awaitsOperator */ .Wn)(report) ? ', and then this check again' : ' after the merge';
         return [
-            `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S).join(' ')}`,
-            `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)} after the merge. Otherwise, revert that commit.`,
+            `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S).join(' ')}`,
+            `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}${accept}. Otherwise, revert that commit.`,
         ];
     }
     const otherwise = alternatives
-        .map((plan) => ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)(plan)}`)
+        .map((plan) => ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan)}`)
         .join('');
     if (retried.length === 0) {
-        const otherWork = clusters.filter(({ steps }) => steps.length > 0).map(_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S);
+        const otherWork = report.plan.clusters.filter(({ steps }) => steps.length > 0).map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S);
         return [
             ['Merging takes back a change that has not been applied completely.', ...otherWork].join(' '),
             `${cause}${otherwise}`,
@@ -48081,8 +48652,8 @@ function describeUnapplied({ unapplied, skippedBase, plan: { clusters }, }) {
     return [headline, `${[cause, ...advice].join(' ')}${otherwise}`];
 }
 function describeRetry({ own, retried, isBaseValid }) {
-    const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S).join(' ');
-    const upgrades = retried.some(({ parts }) => parts !== undefined);
+    const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S).join(' ');
+    const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.takenAt === undefined);
     const advice = upgrades
         ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
         : [];
@@ -48109,14 +48680,16 @@ function applyWithoutEdit() {
 /* harmony export */   lh: () => (/* binding */ suggestDryRun),
 /* harmony export */   sQ: () => (/* binding */ comparesNothing)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50278);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69549);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69549);
 /* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5690);
 /* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66835);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77503);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55975);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77503);
+
 
 
 
@@ -48129,13 +48702,16 @@ const REASONS = [
     explainSkippedDriftCheck,
     explainEncryptedEdit,
     explainUnmanagedHosts,
-    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnfinishedAdoption */ .n)(plan),
+    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUnfinishedAdoption */ .n)(plan),
     explainVersionChange,
     explainPossibleAdoption,
     explainNeedlessRejoin,
     explainMatchingHosts,
 ];
 function explainNoSteps(report, plan) {
+    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_4__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
+}
+function findReason(report, plan) {
     for (const reason of REASONS) {
         const explanation = reason(report, plan);
         if (explanation !== null)
@@ -48146,7 +48722,7 @@ function explainNoSteps(report, plan) {
 function describeUnchangedClusters(report, plans) {
     if (plans.length === 0)
         return [];
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
     if (!plans.some((plan) => comparesNothing(report, plan)))
         return [`Nothing to do in ${names}.`];
     return [`No hosts were compared, and there is no edit to plan in ${names}.`, suggestDryRun()];
@@ -48183,21 +48759,23 @@ function explainUnmanagedHosts(report, plan) {
 function explainVersionChange(report, plan) {
     const { cluster } = plan;
     const changes = cluster.versionChanges ?? [];
-    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(hosts.length, 'host')}`);
+    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(plan, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions), report.plan.observed)}`;
+    return `No role changes. ${describeVersionChanges(plan, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
-function describeVersionChanges({ cluster: { settings }, notes }, changes, versions, isObserved) {
-    if (changes.every(({ to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(to ?? '') === null))
+function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis }, changes, versions, isObserved) {
+    if (changes.every(({ to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
-    if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
-        const others = settings?.upgradesOnApply && !isObserved ? ' It drains and upgrades any node that runs an older release.' : '';
+    if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
+        const others = settings?.upgradesOnApply && !isObserved && !basis
+            ? ' It drains and upgrades any node that runs an older release.'
+            : '';
         return `The declared k3s version goes back (${versions}), but an apply downgrades no working node.${others}`;
     }
-    if (changes.some(({ from }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(from ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq)))
+    if (!isEnabled || changes.some(({ from }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(from ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
     const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
     if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
@@ -48206,12 +48784,12 @@ function describeVersionChanges({ cluster: { settings }, notes }, changes, versi
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
     return `The k3s version (${versions}) is left to ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade')}.`;
 }
-function explainPossibleAdoption({ merge }, { cluster, mayAdopt }) {
+function explainPossibleAdoption({ merge }, { cluster, mayAdopt, basis }) {
     if (!mayAdopt)
         return null;
     const isAppliedLater = merge?.effect === 'none' || merge?.effect === 'other-branch';
     return (`No role changes. Unless an apply has run before, the ${isAppliedLater ? 'next one' : 'merge'} adopts ${cluster.name}: ` +
-        'it installs the guards, and restarts nothing.');
+        `it installs the guards${basis?.mayRestart.length ? '' : ', and restarts nothing'}.`);
 }
 function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
     if (healthyRejoinTarget === undefined)
@@ -48225,7 +48803,7 @@ function explainMatchingHosts(report, plan) {
     const exceptions = [...new Set(plan.notes.filter(_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .isHostNote */ .Di).flatMap(({ hosts }) => hosts))];
     if (exceptions.length === 0)
         return describeNothingToDo(report, plan, 'every host matches the inventory');
-    return describeNothingToDo(report, plan, `every host except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
+    return describeNothingToDo(report, plan, `every host except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
 }
 function explainByEdit(report, plan) {
     const { cluster, base, changes } = plan;
@@ -48240,7 +48818,7 @@ function explainByEdit(report, plan) {
     if (base === null)
         return describeNothingToDo(report, plan, 'there is no base commit to compare with');
     if (changes.length > 0)
-        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan)} No steps are needed on the hosts.`;
+        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describePurpose */ .S)(plan)} No steps are needed on the hosts.`;
     return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
 }
 function describeSameInventory({ plan: { inventory, head } }, { base }) {
@@ -48250,6 +48828,8 @@ function describeSameInventory({ plan: { inventory, head } }, { base }) {
     return `${unchanged} since the last commit (use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
 }
 function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
+    if (plan.basis?.mayRestart.length)
+        return 'No role changes.';
     if (report.unapplied && report.unapplied !== 'unknown')
         return `Otherwise there is nothing to do: ${why}.`;
     const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
@@ -48409,7 +48989,7 @@ function describeMaintenance(goal, cluster) {
     const { kind, hosts, versions, replacedTarget, request } = goal;
     if (hosts.length === 0)
         return replacedTarget ? `Give up the upgrade to k3s ${replacedTarget}.` : `Finish the ${kind} of ${cluster}.`;
-    const order = hosts.length > 1 ? ', in that order' : '';
+    const order = hosts.length > 1 && goal.isOrdered ? ', in that order' : '';
     if (request.allowsUnchanged)
         return `Run your command for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}${order}.`;
     const action = kind === 'upgrade'
@@ -48483,7 +49063,7 @@ function describeHostGoals(plan) {
 const HOLDS_ALL_STEPS = ['plan-differs', 'earlier-cluster', 'unconfirmed'];
 function listTakenSteps(report, plan) {
     const { steps, preflight, refusals, parts } = plan;
-    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report))
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report))
         return steps.filter(({ state }) => state === 'done');
     const isOnlyShown = plan.preview || report.isDraft || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[report.plan.mode].report === 'drift';
     if (isOnlyShown)
@@ -48507,7 +49087,7 @@ function nameChangesDespiteRefusals(report) {
     const hosts = isRefused && report.isFinished ? clusters.flatMap((plan) => listChangedHosts(report, plan)) : [];
     if (hosts.length === 0)
         return [];
-    return [`${(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report) ? 'Partly done: changed' : 'Would still change'} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)}.`];
+    return [`${(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report) ? 'Partly done: changed' : 'Would still change'} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)}.`];
 }
 function isStoppedByRefusal({ refusals, parts }) {
     return refusals.some(({ defers }) => !defers || parts !== undefined);
@@ -48516,7 +49096,7 @@ function describeChangesDespiteRefusals(report, plan) {
     if (!isStoppedByRefusal(plan) || (0,_unfinished_run_js__WEBPACK_IMPORTED_MODULE_7__/* .isUnfinished */ .ui)(report) || listChangedHosts(report, plan).length === 0)
         return [];
     const steps = listTakenSteps(report, plan);
-    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report))
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report))
         return [`Partly done: this run ${describeEffects(steps, 'past')}.`];
     const still = `${nameRun(report)} still ${describeEffects(steps, 'present')}.`;
     if (!report.plan.observed)
@@ -48532,7 +49112,7 @@ function nameRun({ plan: { mode } }) {
 function describeCourseOfRefusedRun(report, plan) {
     const { preflight, refusals } = plan;
     const { mode, observed } = report.plan;
-    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report) || !observed || refusals.length === 0 || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].report === 'drift')
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report) || !observed || refusals.length === 0 || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].report === 'drift')
         return '';
     const blocked = (0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_4__/* .isBlocked */ .lT)(preflight);
     const sentences = blocked ? [] : [...(0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan)];
@@ -48662,9 +49242,10 @@ function summarizeApplyAndUpgrade(report, plan, parts, findings) {
         const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)];
         return { body };
     }
-    if ((0,verdict/* executesSteps */.g)(report) || (0,unfinished_run/* isUnfinished */.ui)(report))
+    if ((0,verdict/* executesSteps */.gl)(report) || (0,unfinished_run/* isUnfinished */.ui)(report))
         return (0,commands_apply/* summarizeApply */.IM)(report, plan, findings);
-    return (0,commands_apply/* summarizePlanned */.YV)(report, plan, findings, describeImpact(report, parts));
+    const possible = report.plan.observed ? [] : (0,impact/* describePossibleRestarts */.F5)(plan);
+    return (0,commands_apply/* summarizePlanned */.YV)(report, plan, findings, [...possible, ...describeImpact(report, parts)]);
 }
 function describeRefused(upgrade) {
     const done = (0,unfinished_run/* countDoneSteps */.dV)(upgrade.steps);
@@ -48678,7 +49259,7 @@ function describeOtherChanges(report, apply) {
     if (apply.steps.length === 0)
         return [];
     return [
-        `${(0,verdict/* executesSteps */.g)(report) ? 'Applied' : 'The apply still makes its other changes'}: ${(0,purpose/* describePurpose */.S)(apply)}`,
+        `${(0,verdict/* executesSteps */.gl)(report) ? 'Applied' : 'The apply still makes its other changes'}: ${(0,purpose/* describePurpose */.S)(apply)}`,
     ];
 }
 function describeImpact(report, { apply, upgrade }) {
@@ -48719,6 +49300,8 @@ var preflight = __webpack_require__(35608);
 var select_findings = __webpack_require__(66835);
 // EXTERNAL MODULE: ./lib/report/summary/how-to-apply.js
 var how_to_apply = __webpack_require__(72596);
+// EXTERNAL MODULE: ./lib/report/summary/merge-notices.js
+var merge_notices = __webpack_require__(75409);
 // EXTERNAL MODULE: ./lib/report/summary/no-steps.js
 var no_steps = __webpack_require__(19604);
 // EXTERNAL MODULE: ./lib/report/summary/node-states.js
@@ -48728,6 +49311,7 @@ var parts = __webpack_require__(11951);
 // EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
 var steps_despite_refusals = __webpack_require__(34173);
 ;// CONCATENATED MODULE: ./lib/report/summary/summary.js
+
 
 
 
@@ -48791,7 +49375,9 @@ function summarize(report, plan, findings) {
     const situationLines = (0,select_findings/* selectFindings */.RN)(plan).situation;
     if (situationLines.length > 0)
         return summarizeSituation(report, plan, situationLines);
-    return { ...summarizeByGoal(report, plan, findings), despiteRefusals: (0,steps_despite_refusals/* describeChangesDespiteRefusals */.yV)(report, plan) };
+    const summary = summarizeByGoal(report, plan, findings);
+    const body = plan.basis?.refusal === 'recorded' ? [...summary.body, (0,merge_notices/* adviseNewRecord */.SO)(plan)] : summary.body;
+    return { ...summary, body, despiteRefusals: (0,steps_despite_refusals/* describeChangesDespiteRefusals */.yV)(report, plan) };
 }
 function summarizeSituation(report, plan, situationLines) {
     if (isStaleWithoutDrift(plan))
@@ -48884,14 +49470,14 @@ function countDoneSteps(steps) {
     return steps.filter(({ state }) => state === 'done').length;
 }
 function hasStoppedShort(report, { steps, refusals }) {
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .g)(report) || !report.isFinished)
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .gl)(report) || !report.isFinished)
         return false;
     return isInterrupted(report) || refusals.length > 0 || countDoneSteps(steps) < steps.length;
 }
 function describeCancellation(report) {
     const steps = report.plan.clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
     const done = countDoneSteps(steps);
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .g)(report) || done === 0)
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .gl)(report) || done === 0)
         return 'Cancelled.';
     const hasFailed = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .listReportedFailures */ .h0)(report).length > 0;
     return `Cancelled after ${hasFailed ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(done, 'step') : `${done} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(steps.length, 'step')}`}.`;
@@ -48931,8 +49517,9 @@ function describeWork(report, plan) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   g: () => (/* binding */ executesSteps),
-/* harmony export */   z: () => (/* binding */ computeVerdict)
+/* harmony export */   Wn: () => (/* binding */ awaitsOperator),
+/* harmony export */   gl: () => (/* binding */ executesSteps),
+/* harmony export */   zG: () => (/* binding */ computeVerdict)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_views_drift_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38199);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
@@ -48949,6 +49536,8 @@ function computeVerdict(report) {
     const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
     if (failures.length > 0 || cancelled)
         results.add('failed');
+    if (awaitsOperator(report))
+        results.add('refused');
     const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
     const steps = plan.clusters.flatMap((cluster) => cluster.steps);
     const isSuccess = result === 'applied' || result === 'planned' || result === 'unchanged';
@@ -48958,12 +49547,16 @@ function computeVerdict(report) {
     return { result, changed, exitCode: 1, conclusion: cancelled ? 'cancelled' : 'failure' };
 }
 function computeClusterResult(report, plan) {
-    const { cluster, refusals, steps, notes } = plan;
+    const { cluster, refusals, steps, notes, basis } = plan;
     const { mode } = report.plan;
     if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[mode].report === 'explanation')
         return 'unchanged';
     if (!cluster.valid)
         return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
+    if (basis?.refusal === 'recorded')
+        return 'refused';
+    if (basis?.refusal === 'part-of-repair')
+        return 'planned';
     if (refusals.length > 0)
         return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
     if (steps.length === 0)
@@ -48973,6 +49566,12 @@ function computeClusterResult(report, plan) {
     if (!executesSteps(report))
         return 'planned';
     return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
+}
+function awaitsOperator({ unapplied, sameInventory, isDraft, plan }) {
+    if (sameInventory || isDraft || plan.clusters.some(({ basis }) => basis?.repairsInventory))
+        return false;
+    const awaitsHost = plan.clusters.some(({ basis }) => basis?.awaited?.mayBeRepair === false);
+    return awaitsHost || (unapplied !== 'unknown' && unapplied?.awaitsReview === true);
 }
 function toleratesInventoryErrors(report, { cluster }) {
     if (!report.sameInventory)
@@ -51441,10 +52040,16 @@ function whyUnusable(name, machine, stepFailure) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ memoize)
+/* harmony export */   B: () => (/* binding */ memoize),
+/* harmony export */   F: () => (/* binding */ memoizeByText)
 /* harmony export */ });
 function memoize(compute) {
-    const results = new WeakMap();
+    return cacheIn(new WeakMap(), compute);
+}
+function memoizeByText(compute) {
+    return cacheIn(new Map(), compute);
+}
+function cacheIn(results, compute) {
     return (key) => {
         if (!results.has(key))
             results.set(key, compute(key));
@@ -52978,6 +53583,67 @@ function isNodeOperation({ mode }) {
 }
 function isDriftCheck({ mode }) {
     return _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].run === 'drift';
+}
+
+
+/***/ }),
+
+/***/ 28220:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   D: () => (/* binding */ recordState),
+/* harmony export */   X: () => (/* binding */ listMarked)
+/* harmony export */ });
+/* harmony import */ var _lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73165);
+/* harmony import */ var _upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27611);
+
+
+function recordState(facts) {
+    const { apiServers, nodes, record } = facts.members;
+    const isRead = apiServers.some(({ name }) => facts.state.observed.servers.get(name)?.record.kind === 'known');
+    if (nodes === null || !isRead)
+        return null;
+    const { maintenance, wayBack, haltedUpgrade } = record ?? {};
+    return {
+        applied: record?.commit ?? null,
+        begun: (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts).commits,
+        halted: haltedUpgrade,
+        maintenance: maintenance && {
+            mode: maintenance.mode,
+            target: maintenance.target,
+            usesCommand: maintenance.usesCommand,
+        },
+        wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
+        nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host)])),
+    };
+}
+function recordNode(facts, host) {
+    const marks = Object.entries(testMarks(facts, host)).flatMap(([mark, applies]) => applies ? mark : []);
+    return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, marks };
+}
+function testMarks(facts, host) {
+    const { name } = host;
+    const { maintenance, wayBack } = facts.members.record ?? {};
+    const { deferred, unverified } = (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts);
+    const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .isDown */ .Pj)(facts, host);
+    const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
+    return {
+        named: maintenance?.host === name,
+        pending: maintenance?.pending.includes(name),
+        active: maintenance?.active?.host === name,
+        finished: maintenance?.finished.includes(name),
+        cordoned: host.isCordonedByUs,
+        'taken-out': host.isTakenOut,
+        down: isLeftDown,
+        crashing: isLeftDown && host.keepsExiting,
+        unreachable: host.observation?.kind === 'unreachable',
+        unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
+        backup: wayBack?.backup?.startsWith(`${name}:/`),
+    };
+}
+function listMarked(record, mark) {
+    return [...(record?.nodes ?? [])].flatMap(([name, { marks }]) => (marks.includes(mark) ? name : []));
 }
 
 

@@ -37202,7 +37202,7 @@ async function cleanUp() {
     if (checkRun === '')
         return;
     const { connectGitHub } = await Promise.all(/* import() */[__nccwpck_require__.e(239), __nccwpck_require__.e(636)]).then(__nccwpck_require__.bind(__nccwpck_require__, 636));
-    await (0,_github_check_run_js__WEBPACK_IMPORTED_MODULE_1__/* .closeAbandonedCheckRun */ ._)(connectGitHub(_actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('token'), { logger }), JSON.parse(checkRun), logger);
+    await (0,_github_check_run_js__WEBPACK_IMPORTED_MODULE_1__/* .closeAbandonedCheckRun */ ._W)(connectGitHub(_actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('token'), { logger }), JSON.parse(checkRun), logger);
 }
 for (const stream of [process.stdout, process.stderr])
     stream.on('error', () => { });
@@ -37779,10 +37779,10 @@ function isGlobal(variable) {
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  _: () => (/* binding */ closeAbandonedCheckRun)
+  _W: () => (/* binding */ closeAbandonedCheckRun)
 });
 
-// UNUSED EXPORTS: CheckRun
+// UNUSED EXPORTS: CheckRun, createCheckRunReader
 
 // EXTERNAL MODULE: ./lib/messages/option-names.js
 var option_names = __nccwpck_require__(6278);
@@ -37921,7 +37921,12 @@ function host_pairs_projectOf({ connection, directory }) {
 
 ;// CONCATENATED MODULE: ./lib/state/memoize.js
 function memoize(compute) {
-    const results = new WeakMap();
+    return cacheIn(new WeakMap(), compute);
+}
+function memoize_memoizeByText(compute) {
+    return cacheIn(new Map(), compute);
+}
+function cacheIn(results, compute) {
     return (key) => {
         if (!results.has(key))
             results.set(key, compute(key));
@@ -43511,6 +43516,7 @@ async function lost_runs_listMarkedRuns(github, { owner, repo, name, headSha, ap
 ;// CONCATENATED MODULE: ./lib/github/check-run.js
 
 
+
 const ANNOTATIONS_PER_REQUEST = 50;
 const PROGRESS_INTERVAL = 5_000;
 class CheckRun {
@@ -43624,6 +43630,9 @@ class CheckRun {
             return false;
         }
     }
+}
+function createCheckRunReader(github, { owner, repo }) {
+    return memoizeByText((ref) => github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }));
 }
 async function closeAbandonedCheckRun(github, { owner, repo, id, outcome }, logger) {
     const { conclusion, title } = outcome ?? { conclusion: 'cancelled', title: 'The run was interrupted' };

@@ -4,7 +4,6 @@
 import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
-import { formatTime } from '../text/time.js';
 import { type Block, type Item, type Line, listBlocks, omitShownItems, textBlocks } from './block.js';
 import { lacksReview } from './commands/apply.js';
 import { driftHeadlineBlocks, findWorstCluster } from './commands/drift.js';
@@ -22,7 +21,7 @@ import { stepTableBlocks } from './sections/step-table.js';
 import { timelineBlocks } from './sections/timeline.js';
 import { isUnchanged, selectFindings } from './select-findings.js';
 import { describeInterruption } from './summary/interruption.js';
-import { listMergeNotices } from './summary/merge-notices.js';
+import { describeStateRecords, listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { listNodeDetails, nameNodesOutOfService } from './summary/node-states.js';
 import { describePurpose } from './summary/purpose.js';
@@ -168,18 +167,8 @@ function describeComparison(report: RunReport): string {
   const assumed = report.skippedBase
     ? `that commit, because the later commit ${shortenCommit(report.skippedBase)} is not known to be applied`
     : 'the base commit';
-  return (
-    `${comparison} This plan is offline: hosts were not contacted, ` +
-    `and are assumed to be healthy and to match ${assumed}.${describeStateRecords(report)}`
-  );
-}
-
-function describeStateRecords({ plan: { clusters } }: RunReport): string {
-  const bases = clusters.flatMap(({ basis, cluster }) => (cluster.isEnabled && basis) || []);
-  const times = bases.flatMap(({ takenAt }) => (takenAt === undefined ? [] : formatTime(takenAt / 1000)));
-  if (times.length > 0) return ` It starts from the state that was recorded at ${formatList([...new Set(times)])}.`;
-  if (bases.some(({ isAtWork }) => isAtWork)) return ' A run is still at work on them.';
-  return bases.length === 0 ? '' : ' No record of their state was found, so their k3s version is assumed too.';
+  const offline = `This plan is offline: hosts were not contacted, and are assumed to be healthy and to match ${assumed}.`;
+  return [comparison, offline, ...describeStateRecords(report)].join(' ');
 }
 
 function describeBase({ plan: { base, clusters } }: RunReport): string {

@@ -28,7 +28,7 @@ import { timelineBlocks } from './sections/timeline.js';
 import { selectFindings } from './select-findings.js';
 import { formatTypicalDuration } from './summary/impact.js';
 import { describeInterruption, type Invocation } from './summary/interruption.js';
-import { listMergeNotices } from './summary/merge-notices.js';
+import { describeStateRecords, listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { describeNodesOutOfService } from './summary/node-states.js';
 import { joinSummary, type Summary } from './summary/parts.js';
@@ -66,6 +66,8 @@ export function buildTerminalReport(report: RunReport, options: TerminalReportOp
   const introduction = textBlocks([
     ...listMergeNotices(report).flat(),
     ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
+    // Without a record, the summary names any node that is in doubt.
+    ...(clusters.some(({ basis }) => basis?.takenAt) ? describeStateRecords(report) : []),
     ...describeUnchangedClusters(report, unchanged),
   ]);
   return withLegend([...introduction, ...sections, ...details, ...summary], report.legend);

@@ -272,7 +272,7 @@ describe('without a record', SLOW, () => {
     lose(owner);
     const { plan, apply } = await owner.merge(owner.unrelated);
     expect([listAnnounced(plan), apply.restarted]).toEqual([ALL, ALL]);
-    expect(textOf(plan)).toMatch(/^No role changes\..*No record of their state was found/s);
+    expect(textOf(plan)).toMatch(/^No role changes\..*No state record was found/s);
   });
 
   test('the refused move of a direct push is not retried', async () => {

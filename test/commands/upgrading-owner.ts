@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type Job, type JobOptions, OnGitHub } from '../docs/on-github.js';
 import { minis, Operator } from '../docs/samples/operator.js';
+import { reconnect } from '../model/events.js';
 import type { State } from '../model/fleet.js';
 import { withVersions } from '../model/maintenance.js';
 
@@ -77,7 +78,9 @@ export async function upgradingOwner({ macs = true, servers = 3, setUp = (state:
       session.shell('mkdir -p .github/workflows; echo "# A newer pin" >>.github/workflows/fleet-role.yml'),
     /** The playbook installs mini6 from the branch that declares it. */
     addAgent: (version: string) => () => {
+      // The new machine is a copy of mini5, which may be asleep.
       operator.addMachine('mini6');
+      operator.happen(reconnect, 'mini6');
       operator.install('mini6', { servers: minis(1, 2, 3), agents: minis(4, 5, 6), version });
       operator.declare('agent', 'mini6');
     },

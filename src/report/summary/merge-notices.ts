@@ -30,6 +30,16 @@ function describeRecordedState({ plan: { clusters } }: RunReport): readonly [str
   return [`Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`, adviseNewRecord(plan)];
 }
 
+/** One sentence on what the plan of a merge knows about the hosts. Empty for any other report. */
+export function describeStateRecords({ plan: { clusters } }: RunReport): readonly string[] {
+  const bases = clusters.flatMap(({ basis, cluster }) => (cluster.isEnabled && basis) || []);
+  const times = bases.flatMap(({ takenAt }) => (takenAt === undefined ? [] : formatTime(takenAt / 1000)));
+  if (times.length > 0)
+    return [`The plan starts from the state that was recorded at ${formatList([...new Set(times)])}.`];
+  if (bases.some(({ isAtWork }) => isAtWork)) return ['A run is still at work, and may change what the merge does.'];
+  return bases.length === 0 ? [] : ['No state record was found, so the k3s version of each node is assumed.'];
+}
+
 /** A run from a terminal leaves no state record, so the newest one may be out of date. */
 export function adviseNewRecord({ basis }: ClusterPlan): string {
   const fix = byFrontEnd({

@@ -1,41 +1,8 @@
-export const id = 159;
-export const ids = [159];
+export const id = 66;
+export const ids = [66];
 export const modules = {
 
-/***/ 1450:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LH: () => (/* binding */ readApplyOutcome),
-/* harmony export */   LJ: () => (/* binding */ defaultCheckName),
-/* harmony export */   np: () => (/* binding */ checkRunId)
-/* harmony export */ });
-/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23619);
-
-function checkRunId(mode, { inventory, dryRun }) {
-    return `fleet-role ${mode}${dryRun ? ' preview' : ''} ${(0,_hashes_js__WEBPACK_IMPORTED_MODULE_0__/* .digest */ .b)(inventory)}`;
-}
-function defaultCheckName(mode, { inventory }) {
-    return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
-}
-function readApplyOutcome(runs, inventories, before) {
-    const ended = runs.filter(({ completed_at: end }) => before === undefined || Date.parse(end ?? '') < Date.parse(before));
-    const isRunOf = (mode, { external_id: id, name }) => inventories.some((inventory) => id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }));
-    const applies = ended.filter((run) => isRunOf('apply', run));
-    const driftChecks = ended.filter((run) => isRunOf('drift', run));
-    if ([...applies, ...driftChecks].some(({ conclusion }) => conclusion === 'success'))
-        return 'applied';
-    if (applies.some(({ output }) => output.summary?.includes('plan-differs')))
-        return 'stopped';
-    if (applies.length > 0)
-        return 'unfinished';
-    return driftChecks.length > 0 ? 'drifted' : 'none';
-}
-
-
-/***/ }),
-
-/***/ 20159:
+/***/ 16066:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 // ESM COMPAT FLAG
@@ -65,152 +32,8 @@ var formats_escape = __webpack_require__(98662);
 var select_findings = __webpack_require__(66835);
 // EXTERNAL MODULE: ./lib/github/api-errors.js
 var api_errors = __webpack_require__(95291);
-// EXTERNAL MODULE: ./lib/github/apply-outcome.js
-var apply_outcome = __webpack_require__(1450);
-// EXTERNAL MODULE: ./lib/github/lost-runs.js
-var lost_runs = __webpack_require__(73996);
-;// CONCATENATED MODULE: ./lib/github/check-run.js
-
-
-const ANNOTATIONS_PER_REQUEST = 50;
-const PROGRESS_INTERVAL = 5_000;
-class CheckRun {
-    url = null;
-    appId = null;
-    #github;
-    #target;
-    #logger;
-    #saveState;
-    #id = null;
-    #earlierRuns = [];
-    #creationDenied = false;
-    #shown = '';
-    #latest = null;
-    #timer = null;
-    #sending = Promise.resolve();
-    constructor(github, target, logger, saveState = () => { }) {
-        this.#github = github;
-        this.#target = target;
-        this.#logger = logger;
-        this.#saveState = saveState;
-    }
-    async open(output) {
-        await this.#send({ status: 'in_progress', output: toApiOutput(output) });
-        const { owner, repo } = this.#target;
-        if (this.#id === null)
-            return;
-        this.#saveState({ owner, repo, id: this.#id });
-        this.#earlierRuns = await this.#listMarkedRuns();
-    }
-    async closeLostRuns(marks) {
-        const suspects = this.#earlierRuns.filter(({ mark }) => marks.includes(mark));
-        if (suspects.length === 0)
-            return;
-        const { owner, repo } = this.#target;
-        const output = {
-            title: 'The run was lost, and a later run has finished its work.',
-            summary: `The job ended without a report, as when its runner is lost. See [the later run](${this.url}).`,
-        };
-        for (const { id, summary } of await this.#listMarkedRuns()) {
-            const isSilent = suspects.some((earlier) => earlier.id === id && earlier.summary === summary);
-            if (isSilent)
-                await completeCheckRun(this.#github, { owner, repo, id }, 'cancelled', output, this.#logger);
-        }
-    }
-    #listMarkedRuns() {
-        return (0,lost_runs/* listMarkedRuns */.Lc)(this.#github, { ...this.#target, appId: this.appId }, this.#logger);
-    }
-    progress(render) {
-        if (this.#id === null)
-            return;
-        this.#latest = render;
-        this.#timer ??= setTimeout(() => {
-            this.#timer = null;
-            this.#sending = this.#sending.then(() => this.#sendProgress());
-        }, PROGRESS_INTERVAL);
-    }
-    async #sendProgress() {
-        const output = this.#latest?.();
-        this.#latest = null;
-        const text = JSON.stringify(output);
-        if (output === undefined || text === this.#shown)
-            return;
-        if (await this.#send({ output: toApiOutput(output) }))
-            this.#shown = text;
-    }
-    async close({ output, annotations, conclusion }) {
-        if (this.#timer !== null)
-            clearTimeout(this.#timer);
-        this.#latest = null;
-        const { owner, repo } = this.#target;
-        if (this.#id !== null)
-            this.#saveState({ owner, repo, id: this.#id, outcome: { conclusion, title: output.title } });
-        await this.#sending;
-        let offset = 0;
-        do {
-            const batch = annotations.slice(offset, offset + ANNOTATIONS_PER_REQUEST);
-            const body = { status: 'completed', conclusion, output: toApiOutput(output, batch) };
-            if (!(await this.#send(body)))
-                return;
-            offset += ANNOTATIONS_PER_REQUEST;
-        } while (offset < annotations.length);
-        this.#saveState(null);
-    }
-    async #send(body) {
-        if (this.#creationDenied)
-            return false;
-        const { owner, repo, name, headSha, externalId, detailsUrl } = this.#target;
-        const { checks } = this.#github.rest;
-        try {
-            const { data } = this.#id === null
-                ? await checks.create({
-                    owner,
-                    repo,
-                    name,
-                    head_sha: headSha,
-                    ...(externalId === undefined ? {} : { external_id: externalId }),
-                    ...body,
-                    ...(detailsUrl === null ? {} : { details_url: detailsUrl }),
-                })
-                : await checks.update({ owner, repo, check_run_id: this.#id, ...body });
-            this.#id = data.id;
-            this.url = data.html_url;
-            this.appId = data.app?.id ?? null;
-            return true;
-        }
-        catch (error) {
-            this.#creationDenied = this.#id === null && (0,api_errors/* isDenied */.GZ)(error);
-            const problem = this.#id === null ? 'Cannot create the check run' : 'Cannot update the check run';
-            this.#logger.notice(`${problem}. See the job summary for the report. ${(0,api_errors/* describeApiError */.gg)(error, 'checks: write')}`);
-            return false;
-        }
-    }
-}
-async function closeAbandonedCheckRun(github, { owner, repo, id, outcome }, logger) {
-    const { conclusion, title } = outcome ?? { conclusion: 'cancelled', title: 'The run was interrupted' };
-    const summary = outcome === undefined
-        ? 'The run ended without a report, and may have left a node cordoned or stopped. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.'
-        : 'The report could not be sent to this check run. See the job summary and log.';
-    await completeCheckRun(github, { owner, repo, id }, conclusion, { title, summary }, logger);
-}
-async function completeCheckRun(github, { owner, repo, id }, conclusion, output, logger) {
-    try {
-        const body = { status: 'completed', conclusion, output: toApiOutput(output) };
-        await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
-    }
-    catch (error) {
-        logger.notice(`Cannot close check run ${id}. ${(0,api_errors/* describeApiError */.gg)(error, 'checks: write')}`);
-    }
-}
-function toApiOutput(output, annotations = []) {
-    return {
-        ...output,
-        annotations: annotations.map(({ path, line, level, title, message }) => {
-            return { path, start_line: line, end_line: line, annotation_level: level, title, message };
-        }),
-    };
-}
-
+// EXTERNAL MODULE: ./lib/github/check-run.js
+var check_run = __webpack_require__(56255);
 // EXTERNAL MODULE: ./node_modules/@octokit/plugin-retry/dist-bundle/index.js
 var dist_bundle = __webpack_require__(49735);
 // EXTERNAL MODULE: ./node_modules/@octokit/plugin-throttling/dist-bundle/index.js
@@ -410,6 +233,8 @@ function formatRunLink(runUrl) {
     return runUrl === null ? '' : `\n\n[Workflow run](${runUrl}).`;
 }
 
+// EXTERNAL MODULE: ./lib/github/earlier-runs.js
+var earlier_runs = __webpack_require__(42398);
 ;// CONCATENATED MODULE: ./lib/github/plan-comment.js
 
 async function syncPlanComment(options) {
@@ -485,10 +310,10 @@ function connectWorkflow(settings, event, logger, signal, onCheckRun) {
     if (token === null || event.checkCommit === null)
         return null;
     const github = connectGitHub(token, { logger, signal });
-    const name = checkName ?? (0,apply_outcome/* defaultCheckName */.LJ)(event.mode, settings);
-    const externalId = (0,apply_outcome/* checkRunId */.np)(event.mode, settings);
+    const name = checkName ?? (0,earlier_runs/* defaultCheckName */.LJ)(event.mode, settings);
+    const externalId = (0,earlier_runs/* checkRunId */.np)(event.mode, settings);
     const target = { name, headSha: event.checkCommit, externalId, detailsUrl: (0,urls/* runUrl */.Vp)(process.env) };
-    const checkRun = settings.checkRun ? new CheckRun(github, { ...lib_github/* context */._.repo, ...target }, logger, onCheckRun) : null;
+    const checkRun = settings.checkRun ? new check_run/* CheckRun */.E7(github, { ...lib_github/* context */._.repo, ...target }, logger, onCheckRun) : null;
     const comment = async (render, isRelevant) => {
         const pullRequest = lib_github/* context */._.payload.pull_request?.number;
         if (!settings.comment || command_properties/* COMMANDS */.Lo[event.mode].report !== 'proposal' || pullRequest === undefined)
@@ -499,6 +324,7 @@ function connectWorkflow(settings, event, logger, signal, onCheckRun) {
         await syncPlanComment({ github, logger, ...lib_github/* context */._.repo, pullRequest, key, markdown, isRelevant });
     };
     const reviews = new Map();
+    const listCheckRuns = (0,check_run/* createCheckRunReader */.lH)(github, lib_github/* context */._.repo);
     return {
         checkRun,
         commentPlan(report) {
@@ -509,14 +335,13 @@ function connectWorkflow(settings, event, logger, signal, onCheckRun) {
         commentFailure: ({ cause }) => comment(() => (0,formats_escape/* escapeProse */.fd)(`The latest commit could not be planned. ${cause}`), false),
         findReview(commits, inventory) {
             const query = { ...lib_github/* context */._.repo, commits, branch: (0,refs/* branchName */.at)(lib_github/* context */._.ref), inventory, logger, signal };
-            const review = reviews.get(commits[0]) ?? (0,reviewed_plan/* findReview */.IE)(github, { ...query, appId: checkRun?.appId ?? null });
+            const review = reviews.get(commits[0]) ?? (0,reviewed_plan/* findReview */.IE)(github, { ...query, appId: checkRun?.appId ?? null }, listCheckRuns);
             reviews.set(commits[0], review);
             return review;
         },
-        async findApplyOutcome(ref, { before } = {}) {
+        async listEarlierRuns(ref) {
             try {
-                const request = { ...lib_github/* context */._.repo, ref, filter: 'all', per_page: 100 };
-                return (0,apply_outcome/* readApplyOutcome */.LH)(await github.paginate(github.rest.checks.listForRef, request), [settings.inventory], before);
+                return (0,earlier_runs/* readEarlierRuns */.bH)(await listCheckRuns(ref), [settings.inventory]);
             }
             catch (error) {
                 logger.notice(`Cannot tell whether commit ${ref.slice(0, 12)} has been applied. ${(0,api_errors/* describeApiError */.gg)(error, 'checks: write')}`);

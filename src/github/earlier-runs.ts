@@ -87,9 +87,10 @@ export type ApplyOutcome = 'applied' | 'unfinished' | 'drifted' | 'none';
 
 /** What the results of a commit's runs suggest. Unlike a state record, they say nothing about the k3s releases. */
 export function inferOutcome(runs: readonly EarlierRun[]): ApplyOutcome {
-  const telling = runs.filter(({ mode }) => ['apply', 'drift'].includes(mode));
+  const runsOf = (wanted: Mode): readonly EarlierRun[] => runs.filter(({ mode }) => mode === wanted);
+  const [applies, driftChecks] = [runsOf('apply'), runsOf('drift')];
   // The commit may have been applied from a terminal. A drift check fails as long as a commit is unapplied.
-  if (telling.some(({ conclusion }) => conclusion === 'success')) return 'applied';
-  if (telling.some(({ mode }) => mode !== 'drift')) return 'unfinished';
-  return telling.length > 0 ? 'drifted' : 'none';
+  if ([...applies, ...driftChecks].some(({ conclusion }) => conclusion === 'success')) return 'applied';
+  if (applies.length > 0) return 'unfinished';
+  return driftChecks.length > 0 ? 'drifted' : 'none';
 }

@@ -232,7 +232,7 @@ test('a bump names a new Mac, and promises no order', SLOW, async () => {
     declare(PATCH)();
   });
   expect([listAnnounced(plan), apply.restarted]).toEqual(Array(2).fill([...ALL, 'mini6']));
-  expect(textOf(plan)).not.toContain('in that order');
+  expect(textOf(plan)).not.toMatch(/in that order|Nothing (?:else )?restarts/);
 });
 
 describe('a stop for review', SLOW, () => {

@@ -93,7 +93,7 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
     : `fleet-role apply does not upgrade k3s. After the apply, run ${commandFor('upgrade')} before your playbook.`;
   const manual = pairs.some(({ host }) => host.hostsHeadscale) ? findManuallyRestartedServer(after) : undefined;
   if (manual !== undefined) order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
-  if (!after.isEnabled) order = 'fleet-role upgrades no node while fleet_role_enabled is not true.';
+  if (after.isEnabled === false) order = 'fleet-role upgrades no node while fleet_role_enabled is not true.';
   const unchecked = describeUncheckedRelease(version);
   if (unchecked !== null) return `${order} ${unchecked.cause} ${unchecked.fix}`;
   const hasKnownIssue = pairs.some(({ host }) => issuesIn(version, listExposures(host, undefined)).length > 0);

@@ -13,12 +13,17 @@ import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import type { Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
-import { describeAvailability, describeDisruption, describePossibleRestarts } from '../summary/impact.js';
+import {
+  describeAvailability,
+  describeDisruption,
+  describeOwnDisruption,
+  describePossibleRestarts,
+} from '../summary/impact.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
 import { countDoneSteps, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
-import { affectsNodes, summarizeApply, summarizePlanned } from './apply.js';
+import { summarizeApply, summarizePlanned } from './apply.js';
 
 const RELEASE_PAGES = 'https://github.com/k3s-io/k3s/releases/tag/';
 
@@ -34,6 +39,8 @@ export function summarizeApplyAndUpgrade(
     return { body };
   }
   if (executesSteps(report) || isUnfinished(report)) return summarizeApply(report, plan, findings);
+  // The upgrade may only have a record to finish.
+  if (upgrade.impact.restarted.length === 0) return summarizePlanned(report, plan, findings);
   const possible = report.plan.observed ? [] : describePossibleRestarts(plan);
   return summarizePlanned(report, plan, findings, [...possible, ...describeImpact(report, parts)]);
 }
@@ -55,9 +62,9 @@ function describeOtherChanges(report: RunReport, apply: ClusterPlan): readonly s
 
 function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): readonly Line[] {
   const hasOtherChanges = apply.steps.length > 0;
-  const lines: Line[] = affectsNodes(apply) ? [describeDisruption(apply), ...describeAvailability(apply)] : [];
+  const lines: Line[] = [...describeOwnDisruption(apply), ...describeAvailability(apply)];
   const goal = upgrade.purpose.find((each) => each.kind === 'upgrade');
-  if (goal?.kind !== 'upgrade' || goal.hosts.length === 0) return lines;
+  if (goal?.kind !== 'upgrade') return lines;
   lines.push(...describeReleases(goal, hasOtherChanges), describeDisruption(upgrade), ...describeAvailability(upgrade));
   // The leader is unknown offline, and may change with the servers.
   const isOrderOpen = !report.plan.observed || hasOtherChanges;

@@ -160,7 +160,7 @@ export function summarizePlanned(
   return plan.preview && !report.isDraft ? { previewNotice: PREVIEW_NOTICE, body, closing } : { body, closing };
 }
 
-export function affectsNodes({ impact: { drained, restarted, stopped, started } }: ClusterPlan): boolean {
+function affectsNodes({ impact: { drained, restarted, stopped, started } }: ClusterPlan): boolean {
   return [drained, restarted, stopped, started].some((hosts) => hosts.length > 0);
 }
 

@@ -35,9 +35,19 @@ export function describePossibleRestarts(plan: ClusterPlan): readonly string[] {
   return sentences;
 }
 
+/** For an apply that an upgrade follows, so it does not say that nothing else restarts. Empty if no node is affected. */
+export function describeOwnDisruption(plan: ClusterPlan): readonly string[] {
+  const text = listAffected(plan).size > 0 ? describeDisruption(plan) : describeStarts(plan);
+  return text === null ? [] : [text];
+}
+
+function listAffected({ impact: { drained, restarted, stopped } }: ClusterPlan): ReadonlySet<string> {
+  return new Set([...drained, ...restarted, ...stopped]);
+}
+
 function describeKnownDisruption(plan: ClusterPlan, nothing: string): string {
   const { drained, restarted, stopped, interrupted } = plan.impact;
-  const affected = new Set([...drained, ...restarted, ...stopped]);
+  const affected = listAffected(plan);
   if (affected.size === 0) return describeNoDisruption(plan, nothing);
 
   const sentences: string[] = [];

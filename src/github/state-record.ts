@@ -1,6 +1,7 @@
 // Writes the state records of a run into the `text` of its check run, and reads them. Later versions read that text, so
 // its format is fixed: see docs/development/stored-formats.md.
 
+import { createHostBlockerCheck } from '../diagnosis/views/blockers.js';
 import { MAINTENANCE_MODES } from '../operations/restart-record.js';
 import { LIMITS } from '../report/formats/markdown.js';
 import type { RunReport } from '../report/run-report.js';
@@ -11,6 +12,7 @@ import { shortHash } from './hashes.js';
 
 const RECORDS = /^<!-- fleet-role state v1 (\[.*\]) -->$/;
 const COMMIT = /^[0-9a-f]{40,64}$/;
+const findBlocker = createHostBlockerCheck('access', 'installation', 'machine', 'node', 'files', 'datastore');
 
 export interface StoredRecord extends Omit<StateRecord, 'nodes'> {
   readonly cluster: string;
@@ -26,7 +28,8 @@ const idOf = (name: string): string => shortHash(name).slice(0, 10);
 /** `states` has the last observation of each cluster. */
 export function formatStateRecords(states: Iterable<ClusterState>, { plan }: RunReport): string {
   const stored = [...states].flatMap((state): readonly StoredRecord[] => {
-    const record = recordState(new Facts(state));
+    const facts = new Facts(state);
+    const record = recordState(facts, (host) => findBlocker(facts, host) !== null);
     if (record === null) return [];
     const { name } = state.desired.cluster;
     const refusals = plan.clusters.flatMap((each) => (each.cluster.name === name ? each.refusals : []));

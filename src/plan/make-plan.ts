@@ -108,7 +108,8 @@ function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[
     ...assumedDatastoreNotes(state),
     ...assumedJoinNotes(atStart, steps),
     ...collectStateNotes(state, atEnd),
-    ...maintenanceNotes(atStart),
+    // The steps of an offline plan may be what the note would advise.
+    ...(state.observed.isLive || steps.length === 0 ? maintenanceNotes(atStart) : []),
     ...skippedServerNotes(atEnd),
     ...pendingNotes(atEnd),
     ...provisioningNotes(atStart),

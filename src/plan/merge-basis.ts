@@ -24,8 +24,8 @@ export interface Planned {
  * @param isOutdated a run may have changed the hosts since the record.
  */
 export function findBasis(merge: Planned, own: Planned, intent: Intent, isOutdated: boolean): MergeBasis {
-  const { recorded } = merge.input;
-  const { cluster, impact, parts } = merge.plan;
+  const { recorded, ...edit } = own.input;
+  const { cluster, impact, parts, refusals, preflight } = merge.plan;
   const planned = new Set([...impact.restarted, ...impact.started]);
   const isInDoubt = (name: string): boolean => {
     const node = recorded?.nodes.get(name);
@@ -37,49 +37,58 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, isOutdat
   );
   if (recorded === undefined) return { mayRestart };
 
-  const keepsVersions = (own.input.desired.cluster.versionChanges ?? []).length === 0;
-  const isCatchingUp = keepsVersions && parts !== undefined && parts.upgrade.impact.restarted.length > 0;
-  const refusal = explainRefusal(merge, own, intent);
+  const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
+  // Otherwise the cause lies in the edit, or in an earlier one that has not been applied.
+  const isRefused =
+    refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0;
   return {
     mayRestart,
     takenAt: recorded.takenAt,
-    isCatchingUp,
-    refusal,
-    awaited: findAwaited(merge, own.input, intent),
+    isOutdated,
+    awaitsRemoval: recorded.awaitsRemoval,
+    isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
+    isRefused,
+    awaited: refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [],
+    mayBeRepair: !isBlocked(preflight) && mayBeRepair(edit, recorded),
   };
 }
 
-/** Undefined unless the merge is refused if the hosts that did not answer are still away. */
-function findAwaited({ input, plan }: Planned, edit: PlanInput, intent: Intent): MergeBasis['awaited'] {
-  const { recorded } = input;
-  const away = listMarked(recorded, 'unreachable');
-  if (recorded === undefined || away.length === 0 || plan.refusals.length > 0) return undefined;
-  const { refusals } = planApplyAndUpgrade({ ...input, recorded: { ...recorded, away } }, intent);
-  if (refusals.length === 0) return undefined;
-  const named = away.filter((name) => refusals.some(({ hosts }) => hosts.includes(name)));
-  // A host may have a new address. And the replacement of a dead server can take several edits, of any host.
-  const hasDeadServer = edit.desired.base?.servers.some((name) => away.includes(name));
-  const mayBeRepair = edit.changes.some(
-    ({ kind }) => kind === 'connection' || (hasDeadServer && kind !== 'controller-off'),
-  );
-  return { hosts: named.length > 0 ? named : away, mayBeRepair };
+function listFaultyHosts(record: StateRecord): readonly string[] {
+  return [...listMarked(record, 'unreachable'), ...listMarked(record, 'blocked')];
 }
 
-/** Undefined if the cause lies in the edit, or in an earlier one that has not been applied. */
-function explainRefusal({ plan }: Planned, own: Planned, intent: Intent): MergeBasis['refusal'] {
-  const { recorded, ...edit } = own.input;
-  if (recorded === undefined || plan.refusals.length === 0 || own.plan.refusals.length === 0) return undefined;
-  if (planApplyAndUpgrade(edit, intent).refusals.length > 0) return undefined;
-  return isPartOfRepair(edit, recorded) && !isBlocked(plan.preflight) ? 'part-of-repair' : 'recorded';
+/** The hosts for which the merge is refused if they are still unreachable or blocked. */
+function listAwaitedHosts({ recorded, ...input }: PlanInput, intent: Intent): readonly string[] {
+  const faulty = recorded ? listFaultyHosts(recorded) : [];
+  if (recorded === undefined || faulty.length === 0) return [];
+  const { refusals } = planApplyAndUpgrade({ ...input, recorded: { ...recorded, keepsFaults: true } }, intent);
+  const named = faulty.filter((name) => refusals.some(({ hosts }) => hosts.includes(name)));
+  return named.length === 0 && refusals.length > 0 ? faulty : named;
 }
 
-/** The edit takes an unfinished upgrade back to a release that has not failed, or changes the node at which it stopped. */
-function isPartOfRepair({ desired, changes }: PlanInput, record: StateRecord): boolean {
+/**
+ * Many repairs take several edits and a manual run, and a cluster may have two faults at once. A required check must
+ * admit each of those edits, so this errs on their side.
+ */
+function mayBeRepair({ desired, changes }: PlanInput, record: StateRecord): boolean {
   const stoppedAt = [...listMarked(record, 'active'), ...listMarked(record, 'down')];
-  if (changes.some(({ host }) => stoppedAt.includes(host))) return true;
-  if (!record.maintenance?.target && stoppedAt.length === 0) return false;
-  const halted = record.halted?.split(', ') ?? [];
-  return (desired.cluster.versionChanges ?? []).some(
-    ({ from, to }) => isOlderThan(to ?? '', from ?? '') && halted.every((each) => versionsDiffer(each, to ?? '')),
+  const troubled = [...stoppedAt, ...listFaultyHosts(record)];
+  const hasTroubledServer = desired.base?.servers.some((name) => troubled.includes(name));
+  // An agent that sleeps needs no repair, but its promotion needs that agent.
+  const repairsHost = changes.some(
+    ({ host, kind }) => hasTroubledServer || (troubled.includes(host) && kind !== 'promotion' && kind !== 'join-url'),
   );
+
+  const { versionChanges = [] } = desired.cluster;
+  // Any variable may be what a blocked host lacks, such as its sudo password or its directory.
+  if (repairsHost || (versionChanges.length === 0 && listMarked(record, 'blocked').length > 0)) return true;
+  const isAmong = (version: string, releases: readonly string[]): boolean =>
+    releases.some((each) => !versionsDiffer(each, version));
+  const running = [...new Set([...record.nodes.values()].flatMap(({ release }) => release ?? []))];
+  return versionChanges.some(({ from, to }) => {
+    if (from === null || to === null) return false;
+    if (isOlderThan(to, from)) return isAmong(to, running) || !isAmong(to, record.halted?.split(', ') ?? []);
+    // This takes back a revert that the servers' datastores could not follow.
+    return isAmong(to, running);
+  });
 }

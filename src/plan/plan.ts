@@ -67,20 +67,23 @@ export interface ClusterPlan {
 }
 
 export interface MergeBasis {
-  /** The time of the state record, in milliseconds since 1970. Absent if there is none. */
-  readonly takenAt?: number;
-  /** The cluster is invalid at the base of the pull request. */
-  readonly repairsInventory?: boolean;
-  /** A run that changes hosts has not ended. */
-  readonly isAtWork?: boolean | undefined;
   /** The hosts that no step restarts, but whose release is not on record, or on which a run has left work. */
   readonly mayRestart: readonly string[];
-  /** The plan upgrades nodes to a release that an earlier commit has declared. */
+  /** A run that changes hosts has not ended. */
+  readonly isAtWork?: boolean | undefined;
+  /** The time of the record, in milliseconds since 1970. */
+  readonly takenAt?: number;
+  /** A later run has left no record. */
+  readonly isOutdated?: boolean;
+  readonly awaitsRemoval?: boolean | undefined;
+  /** The edit changes no host and no version, but the plan upgrades nodes. */
   readonly isCatchingUp?: boolean;
-  /** Set if the merge is refused unless these hosts are back, which did not answer. The edit may be what they need. */
-  readonly awaited?: { readonly hosts: readonly string[]; readonly mayBeRepair: boolean } | undefined;
-  /** Set if the recorded state is why the plan is refused. With `part-of-repair`, the edit is needed to end that state. */
-  readonly refusal?: 'recorded' | 'part-of-repair' | undefined;
+  /** The recorded state is why the plan is refused. */
+  readonly isRefused?: boolean;
+  /** The hosts that were unreachable or blocked, and without which the merge is refused. */
+  readonly awaited?: readonly string[];
+  /** The edit may be needed to end the recorded fault, so neither of the two above fails the check. */
+  readonly mayBeRepair?: boolean;
 }
 
 export interface FailedUpgrade {

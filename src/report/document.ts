@@ -21,10 +21,11 @@ import { stepTableBlocks } from './sections/step-table.js';
 import { timelineBlocks } from './sections/timeline.js';
 import { isUnchanged, selectFindings } from './select-findings.js';
 import { describeInterruption } from './summary/interruption.js';
-import { describeStateRecords, listMergeNotices } from './summary/merge-notices.js';
+import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { listNodeDetails, nameNodesOutOfService } from './summary/node-states.js';
 import { describePurpose } from './summary/purpose.js';
+import { formatRecordTimes, isRefusedRepair } from './summary/state-record.js';
 import { nameChangesDespiteRefusals } from './summary/steps-despite-refusals.js';
 import { describeResult, listSummaryLines } from './summary/summary.js';
 import { hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
@@ -54,7 +55,7 @@ function describeMainCluster(report: RunReport): string {
   const chosen = findWorstCluster(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
   if (chosen === undefined) return 'No cluster was found.';
   const [notice] = listMergeNotices(report);
-  if (notice !== undefined && (refused === undefined || refused.basis?.refusal === 'part-of-repair')) return notice[0];
+  if (notice !== undefined && (refused === undefined || isRefusedRepair(refused))) return notice[0];
   // The title must not read as if the edit had caused the error.
   const isInherited = refused !== undefined && report.isPullRequest && report.sameInventory && !plan.observed;
   const result = `${isInherited ? 'Already on the base branch: ' : ''}${describeResult(report, chosen)}`;
@@ -167,8 +168,11 @@ function describeComparison(report: RunReport): string {
   const assumed = report.skippedBase
     ? `that commit, because the later commit ${shortenCommit(report.skippedBase)} is not known to be applied`
     : 'the base commit';
-  const offline = `This plan is offline: hosts were not contacted, and are assumed to be healthy and to match ${assumed}.`;
-  return [comparison, offline, ...describeStateRecords(report)].join(' ');
+  const offline = `${comparison} This plan is offline: hosts were not contacted, and are assumed to be healthy and to match ${assumed}`;
+  const times = formatRecordTimes(report.plan.clusters);
+  if (times !== null) return `${offline}, apart from the state that was recorded at ${times}.`;
+  const lacksRecord = report.plan.clusters.some(({ basis, cluster }) => cluster.isEnabled && basis && !basis.isAtWork);
+  return lacksRecord ? `${offline}. No state record was found, so their k3s version is assumed too.` : `${offline}.`;
 }
 
 function describeBase({ plan: { base, clusters } }: RunReport): string {

@@ -28,10 +28,11 @@ import { timelineBlocks } from './sections/timeline.js';
 import { selectFindings } from './select-findings.js';
 import { formatTypicalDuration } from './summary/impact.js';
 import { describeInterruption, type Invocation } from './summary/interruption.js';
-import { describeStateRecords, listMergeNotices } from './summary/merge-notices.js';
+import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { describeNodesOutOfService } from './summary/node-states.js';
 import { joinSummary, type Summary } from './summary/parts.js';
+import { formatRecordTimes } from './summary/state-record.js';
 import { describeInvalidInventory, summarizeWithoutFindings } from './summary/summary.js';
 import { isInterrupted } from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
@@ -63,11 +64,11 @@ export function buildTerminalReport(report: RunReport, options: TerminalReportOp
   const interruption = isInterrupted(report) ? describeInterruption(report, options) : undefined;
   const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
   const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan, options));
+  const recordedAt = formatRecordTimes(clusters);
   const introduction = textBlocks([
     ...listMergeNotices(report).flat(),
     ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
-    // Without a record, the summary names any node that is in doubt.
-    ...(clusters.some(({ basis }) => basis?.takenAt) ? describeStateRecords(report) : []),
+    ...(recordedAt === null ? [] : [`This plan starts from the state that a run on GitHub recorded at ${recordedAt}.`]),
     ...describeUnchangedClusters(report, unchanged),
   ]);
   return withLegend([...introduction, ...sections, ...details, ...summary], report.legend);

@@ -40,8 +40,8 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
   const { mode } = report.plan;
   if (COMMANDS[mode].report === 'explanation') return 'unchanged';
   if (!cluster.valid) return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
-  if (basis?.refusal === 'recorded') return 'refused';
-  if (basis?.refusal === 'part-of-repair') return 'planned';
+  // `move` writes its edit whatever a record says, because a run from a terminal may have outdated that record.
+  if (basis?.isRefused) return basis.mayBeRepair || report.isDraft ? 'planned' : 'refused';
   // A pull request that leaves the inventory alone may be the repair of the workflow, which a required check must admit.
   if (refusals.length > 0)
     return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
@@ -53,13 +53,13 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
 }
 
 /**
- * Whether a plan is red although it has no refusal, because a change awaits review or a host did not answer. It is not if
- * the edit may be what a manual run needs first: the repair of the workflow, or of an invalid inventory.
+ * Whether a plan is red although it has no refusal, because a change awaits review or a host was unavailable. An edit
+ * that leaves the inventory alone may be the repair of the workflow, which the manual run needs first.
  */
 export function awaitsOperator({ unapplied, sameInventory, isDraft, plan }: RunReport): boolean {
-  if (sameInventory || isDraft || plan.clusters.some(({ basis }) => basis?.repairsInventory)) return false;
-  const awaitsHost = plan.clusters.some(({ basis }) => basis?.awaited?.mayBeRepair === false);
-  return awaitsHost || (unapplied !== 'unknown' && unapplied?.awaitsReview === true);
+  if (sameInventory || isDraft) return false;
+  if (unapplied !== 'unknown' && unapplied?.awaitsReview && unapplied.isBaseValid) return true;
+  return plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair);
 }
 
 /** An inventory error that existed before fails neither an unrelated pull request nor a run on an unmanaged cluster. */

@@ -16,6 +16,8 @@ export interface StateRecord {
   readonly applied: string | null;
   /** The commits that have begun to change hosts since. */
   readonly begun: readonly string[];
+  /** A host was removed while it was unreachable, so k3s may still have to be stopped there. */
+  readonly awaitsRemoval?: boolean;
   readonly halted?: string | undefined;
   readonly maintenance?: Pick<MaintenanceRecord, 'mode' | 'target' | 'usesCommand'> | undefined;
   /** The path of the backup is left out, because it may come from an encrypted variable. */
@@ -38,12 +40,12 @@ export type NodeMark = keyof ReturnType<typeof testMarks>;
 export interface RecordedState extends StateRecord {
   readonly takenAt: number;
   readonly readAt: number;
-  /** The hosts that the plan takes to be unreachable. By default it expects all to be back, so that it shows their steps. */
-  readonly away?: readonly string[];
+  /** By default, a plan expects the hosts that were unreachable or blocked to be back, so that it shows their steps. */
+  readonly keepsFaults?: boolean;
 }
 
 /** Null unless the API has shown both the Nodes and the apply record, or that there is none. */
-export function recordState(facts: Facts): StateRecord | null {
+export function recordState(facts: Facts, hasBlocker: (host: HostFacts) => boolean): StateRecord | null {
   const { apiServers, nodes, record } = facts.members;
   const isRead = apiServers.some(({ name }) => facts.state.observed.servers.get(name)?.record.kind === 'known');
   if (nodes === null || !isRead) return null;
@@ -51,6 +53,7 @@ export function recordState(facts: Facts): StateRecord | null {
   return {
     applied: record?.commit ?? null,
     begun: storedWork(facts).commits,
+    awaitsRemoval: storedWork(facts).removed.length > 0,
     halted: haltedUpgrade,
     maintenance: maintenance && {
       mode: maintenance.mode,
@@ -58,19 +61,20 @@ export function recordState(facts: Facts): StateRecord | null {
       usesCommand: maintenance.usesCommand,
     },
     wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
-    nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host)])),
+    nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host, hasBlocker(host))])),
   };
 }
 
-function recordNode(facts: Facts, host: HostFacts): NodeRecord {
-  const marks = Object.entries(testMarks(facts, host)).flatMap(([mark, applies]) =>
+function recordNode(facts: Facts, host: HostFacts, hasBlocker: boolean): NodeRecord {
+  const marks = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) =>
     applies ? (mark as NodeMark) : [],
   );
   return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, marks };
 }
 
-function testMarks(facts: Facts, host: HostFacts) {
+function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
   const { name } = host;
+  const isUnreachable = host.observation?.kind === 'unreachable' && !host.answersSsh;
   const { maintenance, wayBack } = facts.members.record ?? {};
   const { deferred, unverified } = storedWork(facts);
   const isLeftDown = listTriedReleases(facts, host).length > 0 && isDown(facts, host);
@@ -84,7 +88,8 @@ function testMarks(facts: Facts, host: HostFacts) {
     'taken-out': host.isTakenOut,
     down: isLeftDown,
     crashing: isLeftDown && host.keepsExiting,
-    unreachable: host.observation?.kind === 'unreachable',
+    unreachable: isUnreachable,
+    blocked: hasBlocker && !isUnreachable && !host.isTakenOut,
     unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
     backup: wayBack?.backup?.startsWith(`${name}:/`),
   };

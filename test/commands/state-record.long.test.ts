@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { minis } from '../docs/samples/operator.js';
-import { onSqlite, powerOff, reconnect, startEngine, stopEngine } from '../model/events.js';
+import { loseDatastore, onSqlite, powerOff, reconnect, startEngine, stopEngine } from '../model/events.js';
 import {
   FIX,
   failing,
@@ -20,6 +20,7 @@ import {
 // The check of a pull request starts from what the last run has seen.
 
 const SLOW = { timeout: 240_000 };
+const MAY_BE_REPAIR = 'The apply of this merge is refused, but the repair may need its edit.';
 const ALL = minis(1, 2, 3, 4, 5);
 
 /** GitHub deletes check runs at the end of the retention period. */
@@ -45,7 +46,7 @@ describe('after a bump has stalled', SLOW, () => {
     expect(plan.check.title).toBe(
       `Merging installs a k3s release that was declared earlier: Upgrade mini1, mini2, mini3, mini4 and mini5 to k3s ${MINOR}.`,
     );
-    expect(textOf(plan)).toContain(`the state at ${nightly.check.completedAt.replace(/T(.*)Z/, ' $1 UTC')}`);
+    expect(textOf(plan)).toContain(`lacked it at ${nightly.check.completedAt.replace(/T(.*)Z/, ' $1 UTC')}`);
     expect([isGreen(plan), apply.restarted]).toEqual([true, ALL]);
     expect((await propose(updateWorkflow)).check.title).toMatch(/^Nothing to do/);
   });
@@ -71,7 +72,10 @@ describe('after a bump has stalled', SLOW, () => {
     await push(declare(PATCH));
     operator.happen(startEngine, 'mini5');
     const { plan, apply } = await merge(pin(OLD, 'mini5'));
-    expect(plan.check.title).toBe(`Upgrade mini1, mini2, mini3 and mini4 to k3s ${PATCH}.`);
+    expect([isGreen(plan), textOf(plan)]).toEqual([
+      true,
+      expect.stringContaining('Upgrade mini1, mini2, mini3 and mini4 to'),
+    ]);
     expect(apply.restarted).toEqual(minis(1, 2, 3, 4));
   });
 });
@@ -124,10 +128,12 @@ describe('after a release has failed', SLOW, () => {
     breakRelease(MINOR);
     await push(declare(MINOR));
     await on.nightly();
-    expect(isGreen(await propose(updateWorkflow))).toBe(false);
+    const red = await propose(updateWorkflow);
+    expect([isGreen(red), textOf(red)]).toEqual([false, expect.stringContaining('again, and merge that')]);
+    expect(textOf(red)).not.toContain('rejoin');
     const { plan, apply } = await merge(declare(OLD));
     expect(plan.check).toMatchObject({ conclusion: 'success', title: `Repair mini2 with k3s ${OLD}.` });
-    expect(textOf(plan)).not.toMatch(/restore/);
+    expect(textOf(plan)).not.toMatch(/restore|mode: apply/);
     expect([apply.result, apply.restarted]).toEqual(['applied', ['mini2']]);
   });
 
@@ -135,11 +141,31 @@ describe('after a release has failed', SLOW, () => {
     const { on, push, merge, declare, running } = await upgradingOwner({ macs: false });
     await push(declare(PATCH), failing('await-workloads', 'mini2'));
     const { plan, apply } = await merge(declare(OLD));
-    expect(plan.check).toMatchObject({ conclusion: 'success', title: 'The merge alone does not finish the repair.' });
+    expect(plan.check).toMatchObject({ conclusion: 'success', title: MAY_BE_REPAIR });
     expect(apply.result).toBe('refused');
     expect(textOf(plan)).toContain('(mode: upgrade, ignore-preflight: upgrade-path)');
     await on.manual({ mode: 'upgrade', 'ignore-preflight': 'upgrade-path' });
     expect(running()).toEqual(Array(5).fill(OLD));
+  });
+
+  test('a minor release can be declared again after a revert that the datastore cannot follow', async () => {
+    const { on, push, merge, declare, running } = await upgradingOwner();
+    await push(declare(MINOR), failing('await-workloads', 'mini2'));
+    const revert = await merge(declare(OLD));
+    expect(textOf(revert.plan)).toMatch(/To lose no data, declare v1.35.4-k3s1 again.*the snapshot mini2:/);
+    expect((await merge(declare(MINOR))).plan.check).toMatchObject({ conclusion: 'success', title: MAY_BE_REPAIR });
+    await on.manual({ mode: 'upgrade' });
+    expect(running()).toEqual(Array(5).fill(MINOR));
+  });
+
+  test('and a server has died, the repair of neither fault is red for the other', async () => {
+    const { on, operator, session, push, propose, declare, breakRelease } = await upgradingOwner();
+    breakRelease(PATCH);
+    await push(declare(PATCH));
+    operator.happen(powerOff, 'mini3');
+    await on.nightly();
+    const replace = () => session.run('move mini3 mini4 --lost', { answer: () => 'yes' });
+    expect([isGreen(await propose(declare(OLD))), isGreen(await propose(replace))]).toEqual([true, true]);
   });
 
   test('on an only server, which leaves no record, the revert still names that server', async () => {
@@ -174,19 +200,53 @@ describe('a laptop that sleeps', SLOW, () => {
     expect([listAnnounced(plan), apply.restarted]).toEqual([['mini6'], ['mini6']]);
   });
 
-  test('makes only the checks red whose merge needs it, until a run has reached it', async () => {
-    const { on, operator, propose, enable, unrelated } = await upgradingOwner();
+  test('through its removal keeps a check from saying that there is nothing to do', async () => {
+    const { operator, session, push, merge, unrelated } = await upgradingOwner();
+    operator.happen(powerOff, 'mini5');
+    await push(() => operator.declare('deleted', 'mini5'));
+    operator.happen(reconnect, 'mini5');
+    const { plan } = await merge(unrelated);
+    expect(plan.check.title).toBe('No role changes. If a removed host has come back, the apply stops k3s there.');
+    expect(session.state.machines.mini5.agent).not.toBe('runs');
+  });
+
+  test('makes the check of its promotion red, until a run has reached it', async () => {
+    const { on, session, operator, propose, enable, unrelated } = await upgradingOwner();
     operator.happen(powerOff, 'mini5');
     await on.nightly();
-    expect(isGreen(await propose(unrelated))).toBe(true);
-    expect((await on.propose('off', enable(false))).check).toMatchObject({
-      conclusion: 'failure',
-      title: 'The apply of this merge is refused while mini5 cannot be reached.',
-    });
+    const title = 'The apply of this merge is refused while mini5 is unavailable.';
+    expect((await propose(unrelated)).check.title).toMatch(/^Nothing to do/);
+    // If the host is dead, a manual run turns fleet-role off without it, and needs this commit.
+    expect((await propose(enable(false))).check).toMatchObject({ conclusion: 'success', title });
+    const red = await on.propose('move', () => session.run('move mini3 mini5'));
+    expect(red.check).toMatchObject({ conclusion: 'failure', title });
+    expect(textOf(red)).not.toContain('Merge to apply');
     operator.happen(reconnect, 'mini5');
     await on.manual({ mode: 'status' });
-    expect([isGreen(await on.pullRequest('off')), isGreen(await on.merge('off'))]).toEqual([true, true]);
+    expect([isGreen(await on.pullRequest('move')), isGreen(await on.merge('move'))]).toEqual([true, true]);
   });
+});
+
+test.each([
+  ['mini5', stopEngine],
+  ['mini2', loseDatastore],
+])('a bump is red while %s is blocked (%o), but an edit of other variables is not', SLOW, async (host, event) => {
+  const { on, operator, merge, propose, declare, unrelated } = await upgradingOwner();
+  operator.happen(event, host);
+  await on.nightly();
+  expect(isGreen(await propose(unrelated))).toBe(true);
+  const { plan, apply } = await merge(declare(PATCH));
+  expect([isGreen(plan), plan.check.title, apply.result]).toEqual([false, expect.stringContaining(host), 'refused']);
+});
+
+test('a check says so if the last run has found the API down', SLOW, async () => {
+  const { on, operator, propose, unrelated } = await upgradingOwner();
+  await on.nightly();
+  for (const host of minis(2, 3)) operator.happen(powerOff, host);
+  await on.nightly();
+  expect(textOf(await propose(unrelated))).toMatch(
+    /^No role changes.*could not reach the API, so the apply of this merge may be refused/s,
+  );
 });
 
 test('a dead server makes a bump red, but not its replacement or an update of the workflow', SLOW, async () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Job, JobOptions } from '../docs/on-github.js';
 import { propertyRuns } from '../helpers/property-runs.js';
-import { powerOff, reconnect } from '../model/events.js';
+import { powerOff, reconnect, stopEngine } from '../model/events.js';
 import {
   failing,
   isGreen,
@@ -35,6 +35,15 @@ const MANUAL_RUNS = [
   { mode: 'uncordon', host: 'mini3' },
 ];
 
+/** Mostly a laptop sleeps. The last one needs Docker. */
+const OUTAGES = [
+  [powerOff, 'mini5'],
+  [powerOff, 'mini5'],
+  [powerOff, 'mini5'],
+  [powerOff, 'mini3'],
+  [stopEngine, 'mini4'],
+] as const;
+
 const MOVES = ['mini3 mini4', 'mini4 mini3', 'mini2 mini5'];
 
 const turns = fc.record({
@@ -49,7 +58,7 @@ const turns = fc.record({
     'nightly',
     'manual',
     'manual',
-    'laptop',
+    'outage',
   ),
   edit: fc.constantFrom(
     'patch',
@@ -88,7 +97,7 @@ class Sequence {
   readonly #declared = [OLD];
   #patch = 10;
   #isEnabled = true;
-  #isAsleep = false;
+  #away: string | undefined;
   /** A host has changed after the last state record. */
   #isStale = false;
 
@@ -99,9 +108,11 @@ class Sequence {
   async play(turn): Promise<void> {
     const { on, operator } = this.#owner;
     this.#history.push(JSON.stringify(turn));
-    if (turn.action === 'laptop') {
-      operator.happen(this.#isAsleep ? reconnect : powerOff, 'mini5');
-      this.#isAsleep = !this.#isAsleep;
+    if (turn.action === 'outage') {
+      const [event, host] = OUTAGES[turn.pick % (operator.isOnMacs ? OUTAGES.length : OUTAGES.length - 1)];
+      if (this.#away === undefined) operator.happen(event, host);
+      else operator.happen(reconnect, this.#away);
+      this.#away = this.#away === undefined ? host : undefined;
       this.#isStale = true;
     } else if (turn.action === 'nightly') {
       await this.#run(turn, () => on.nightly());
@@ -159,11 +170,11 @@ class Sequence {
     if (/Nothing to do|Nothing restarts/i.test(textOf(plan))) expect(apply.restarted, story).toEqual([]);
     if (wasStale) return;
     // These checks are green because their edit may be needed, and they say that the merge is not enough.
-    const mayBeRepair = /alone does not finish the repair|is refused while|^Already on the base/.test(textOf(plan));
+    const mayBeRepair = /the repair may need its edit|is refused while|^Already on the base/.test(textOf(plan));
     // A preflight check refuses a missing image, which no record can foresee.
     if (isGreen(plan) && !mayBeRepair && turn.fault !== 'no image') expect(apply.result, story).not.toBe('refused');
-    // Making every check red would satisfy the rule too.
-    if (!isGreen(plan)) expect(isGreen(apply), story).toBe(false);
+    // Calling every merge refused would satisfy the rule too.
+    if (!isGreen(plan) || mayBeRepair) expect(isGreen(apply), story).toBe(false);
   }
 
   async #run(turn, start: (options: JobOptions) => Promise<Job>) {

@@ -3,7 +3,7 @@
 // newest one with a green run. Without any run, it is only known that an invalid inventory has not been applied.
 
 import type { Cluster } from '../../fleet/fleet.js';
-import { type EarlierRun, inferOutcome } from '../../github/earlier-runs.js';
+import { type EarlierRun, inferOutcome, type ListEarlierRuns } from '../../github/earlier-runs.js';
 import { isRecordOf, withHostNames } from '../../github/state-record.js';
 import type { Fleets } from '../../loading/read-fleets.js';
 import { changesHosts } from '../../operations/command-properties.js';
@@ -30,7 +30,7 @@ export interface LastApplies {
   /** Those of them that were refused for lack of a reviewed plan. */
   readonly stopped: readonly string[];
   readonly recorded?: RecordedState | undefined;
-  /** A run that changes hosts has left no record since, because it was cancelled, lost the API or is still at work. */
+  /** A later run has left no record, because it was cancelled, lost the API or is still at work. */
   readonly isOutdated?: boolean;
   /** Such a run has not ended. */
   readonly isAtWork?: boolean;
@@ -44,26 +44,9 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   const { repository, fleets, io } = context;
   if (io.listEarlierRuns === undefined) return NO_APPLIES;
   const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
-  const runsOf = new Map<string, readonly EarlierRun[]>();
-  let recorded: RecordedState | undefined;
-  let green: string | undefined;
-  let withoutCheck = 0;
-  for (const commit of commits.slice(0, MAX_COMMITS)) {
-    const runs = await io.listEarlierRuns(commit, fleets.head.inventory);
-    if (runs === null) return { ...NO_APPLIES, isUnknown: true };
-    runsOf.set(commit, runs);
-    recorded = findNewestRecord(runs, desired, recorded);
-    const outcome = inferOutcome(runs);
-    if (recorded?.applied) {
-      if (commit === recorded.applied || (await isConclusive(context, recorded.applied, recorded, tip))) break;
-    } else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
-      green ??= commit;
-      // While fleet-role is off, its runs are green and observe nothing. Turning it on again needs the last record.
-      if (recorded || !desired.cluster.isEnabled || runs.every(({ records }) => records === null)) break;
-    }
-    withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
-    if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK) break;
-  }
+  const found = await searchRuns(context, io.listEarlierRuns, desired, commits.slice(0, MAX_COMMITS));
+  if (found === null) return { ...NO_APPLIES, isUnknown: true };
+  const { runsOf, recorded, green } = found;
 
   // A terminal may have applied a commit of another branch.
   const isOnBranch = recorded?.applied && (await repository.isAncestor(recorded.applied, tip)) === 'yes';
@@ -76,15 +59,57 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   // If no run on GitHub has succeeded, the hosts are taken to be as they were before the first one that failed.
   const oldest = unfinished.at(-1);
   const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
-  const unrecorded = [...runsOf.values()]
-    .flat()
-    .filter(
-      ({ mode, conclusion, time }) => changesHosts(mode) && conclusion !== 'success' && time > (recorded?.takenAt ?? 0),
-    );
+  const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
+
+  const unrecorded = [...runsOf.values()].flat().filter(({ mode, records, conclusion, time }) => {
+    const contactsHosts = changesHosts(mode) || records !== null;
+    return contactsHosts && conclusion !== 'success' && time > (recorded?.takenAt ?? 0);
+  });
   const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
   const isOutdated = recorded !== undefined && unrecorded.length > 0;
-  const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
   return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
+}
+
+interface Search {
+  /** The commits that have been read. */
+  readonly runsOf: Map<string, readonly EarlierRun[]>;
+  recorded?: RecordedState | undefined;
+  /** The newest commit with a green run, unless a record of the same or a later commit names the applied one. */
+  green?: string;
+}
+
+/** Reads the runs of `commits`, newest first, until the earlier ones can add nothing. Null if GitHub does not answer. */
+async function searchRuns(
+  context: CommandContext,
+  listEarlierRuns: ListEarlierRuns,
+  desired: Desired,
+  commits: readonly string[],
+): Promise<Search | null> {
+  const { fleets } = context;
+  const search: Search = { runsOf: new Map() };
+  let withoutCheck = 0;
+  for (const commit of commits) {
+    const runs = await listEarlierRuns(commit, fleets.head.inventory);
+    if (runs === null) return null;
+    search.runsOf.set(commit, runs);
+    const recorded = findNewestRecord(runs, desired, search.recorded);
+    search.recorded = recorded;
+    const outcome = inferOutcome(runs);
+    if (recorded?.applied) {
+      if (
+        commit === recorded.applied ||
+        (await isConclusive(context, recorded.applied, recorded, commits[0] ?? commit))
+      )
+        break;
+    } else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
+      search.green ??= commit;
+      // While fleet-role is off, its runs are green and observe nothing. Turning it on again needs the last record.
+      if (recorded || !desired.cluster.isEnabled || runs.every(({ records }) => records === null)) break;
+    }
+    withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
+    if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK) break;
+  }
+  return search;
 }
 
 function findNewestRecord(

@@ -120,7 +120,9 @@ async function planFromHistory(
     const merge = other?.plan.base && !other.plan.preview ? other : edit;
     const { isOutdated = false, isAtWork } = history[index] ?? {};
     const basis = findBasis(merge, edit, context.intent, isOutdated);
-    return { ...merge.plan, basis: { ...basis, isAtWork, repairsInventory: edit.plan.base !== base } };
+    // No manual run can do anything while the inventory is invalid.
+    const mayBeRepair = basis.mayBeRepair || edit.plan.base !== base;
+    return { ...merge.plan, basis: { ...basis, isAtWork, mayBeRepair } };
   });
   if (history.some(({ isUnknown }) => isUnknown)) return { plans, unapplied: 'unknown' };
   return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };

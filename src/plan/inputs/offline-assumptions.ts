@@ -9,7 +9,7 @@ import type { ReachedHost, ServiceObservation, Unreachable } from '../../state/o
 import { known, unknown } from '../../state/observed/known.js';
 import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
 import type { Observation } from '../../state/observed/observation.js';
-import { listMarked, type NodeRecord, type RecordedState } from '../../state/state-record.js';
+import { listMarked, type NodeMark, type NodeRecord, type RecordedState } from '../../state/state-record.js';
 import { assumedSettings } from '../apply/container-settings.js';
 import { correctsDatastore } from '../etcd/assumed-datastore.js';
 
@@ -37,8 +37,13 @@ export function assumeBase(desired: Desired, rollsOut = false, recorded?: Record
   const lost = new Set(hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name));
   // The machine of a deleted host is gone if another host has its address.
   const gone = new Set(hosts.filter((entry) => entry.addressTakenBy !== undefined).map(({ host }) => host.name));
-  const isUp = ({ name }: Host): boolean => !lost.has(name) && !gone.has(name) && !recorded?.away?.includes(name);
   const recordOf = ({ name }: Host): NodeRecord => recorded?.nodes.get(name) ?? { marks: [] };
+  const hasFault = (host: Host, mark: NodeMark): boolean =>
+    recorded?.keepsFaults === true && recordOf(host).marks.includes(mark);
+  // A server that is blocked counts as away, because it may have lost its datastore.
+  const isAway = (host: Host): boolean =>
+    hasFault(host, 'unreachable') || (hasFault(host, 'blocked') && baseServers.some(({ name }) => name === host.name));
+  const isUp = (host: Host): boolean => !lost.has(host.name) && !gone.has(host.name) && !isAway(host);
   const works = (host: Host): boolean => isUp(host) && !recordOf(host).marks.includes('down');
 
   const isEtcd = base?.datastore !== 'sqlite' || correctsDatastore(desired);
@@ -55,9 +60,11 @@ export function assumeBase(desired: Desired, rollsOut = false, recorded?: Record
     record: known(isManaged ? assumeApplyRecord(baseHosts, isEtcd, recorded) : null),
   };
 
-  const observe = (entry: DesiredHost): ReachedHost | Unreachable =>
-    observationIfAddressTaken(entry) ??
-    (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)) : LOST);
+  const observe = (entry: DesiredHost): ReachedHost | Unreachable => {
+    if (!isUp(entry.host)) return observationIfAddressTaken(entry) ?? LOST;
+    const obstacle = hasFault(entry.host, 'blocked') ? ASSUMED : null;
+    return { ...assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)), obstacle };
+  };
   const responding = hosts.filter(({ host, before }) => before?.role === 'server' && works(host));
   return {
     isLive: false,

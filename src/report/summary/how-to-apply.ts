@@ -13,7 +13,6 @@ import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
 import type { RunReport } from '../run-report.js';
-import { awaitsOperator } from '../verdict.js';
 import { formatTypicalDuration } from './impact.js';
 import { NOTHING_CHANGED } from './parts.js';
 
@@ -24,7 +23,7 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): readon
   if (plan.refusals.length > 0) return [`The other changes can be applied. ${duration}`];
   // A notice above says that this merge applies nothing.
   const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-  if (report.merge?.effect === 'other-branch' || awaitsReview || awaitsOperator(report)) return [duration];
+  if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.awaited?.length) return [duration];
 
   const added = listHostsToInstall(report, plan);
   if (added.length > 0) {

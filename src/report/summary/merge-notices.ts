@@ -1,52 +1,19 @@
 // What the merge of a pull request does besides the plan that its check shows. These notices precede the plan, and the
 // first of them becomes the title, because a reviewer may read nothing else.
 
-import { byFrontEnd, commandFor, optionValue } from '../../messages/option-names.js';
+import { byFrontEnd, optionValue } from '../../messages/option-names.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
-import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
-import { formatTime } from '../../text/time.js';
 import type { RunReport, UnappliedChange } from '../run-report.js';
 import { isUnchanged } from '../select-findings.js';
 import { awaitsOperator } from '../verdict.js';
 import { describePurpose } from './purpose.js';
+import { describeRecordedState } from './state-record.js';
 
 /** Each notice is a headline and its explanation. */
 export function listMergeNotices(report: RunReport): readonly (readonly [string, string])[] {
   const notices = [describeOtherBranch, describeMovedBase, describeUnapplied, describeRecordedState];
   return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
-}
-
-function describeRecordedState({ plan: { clusters } }: RunReport): readonly [string, string] | null {
-  if (clusters.some(({ basis }) => basis?.refusal === 'part-of-repair'))
-    return ['The merge alone does not finish the repair.', 'Merge this, and then follow the advice below.'];
-  const waiting = clusters.find(({ basis }) => basis?.awaited);
-  if (waiting !== undefined) {
-    const hosts = formatList(waiting.basis?.awaited?.hosts ?? []);
-    return [`The apply of this merge is refused while ${hosts} cannot be reached.`, adviseNewRecord(waiting)];
-  }
-  const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
-  if (plan === undefined) return null;
-  return [`Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`, adviseNewRecord(plan)];
-}
-
-/** One sentence on what the plan of a merge knows about the hosts. Empty for any other report. */
-export function describeStateRecords({ plan: { clusters } }: RunReport): readonly string[] {
-  const bases = clusters.flatMap(({ basis, cluster }) => (cluster.isEnabled && basis) || []);
-  const times = bases.flatMap(({ takenAt }) => (takenAt === undefined ? [] : formatTime(takenAt / 1000)));
-  if (times.length > 0)
-    return [`The plan starts from the state that was recorded at ${formatList([...new Set(times)])}.`];
-  if (bases.some(({ isAtWork }) => isAtWork)) return ['A run is still at work, and may change what the merge does.'];
-  return bases.length === 0 ? [] : ['No state record was found, so the k3s version of each node is assumed.'];
-}
-
-/** A run from a terminal leaves no state record, so the newest one may be out of date. */
-export function adviseNewRecord({ basis }: ClusterPlan): string {
-  const fix = byFrontEnd({
-    action: `run ${commandFor('status')}, and then this check again`,
-    cli: "run the workflow's mode status on GitHub, and then this command again",
-  });
-  return `That follows from the state at ${formatTime((basis?.takenAt ?? 0) / 1000)}. If the cluster has changed since, ${fix}.`;
 }
 
 function describeOtherBranch({ merge, plan }: RunReport): readonly [string, string] | null {

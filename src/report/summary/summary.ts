@@ -26,10 +26,10 @@ import type { RunReport } from '../run-report.js';
 import { summarizePreflight } from '../sections/preflight.js';
 import { selectFindings } from '../select-findings.js';
 import { requestAgentFirst } from './how-to-apply.js';
-import { adviseNewRecord } from './merge-notices.js';
 import { explainNoSteps } from './no-steps.js';
 import { describeNodesOutOfService } from './node-states.js';
 import { type FindingLines, joinSummary, type Summary } from './parts.js';
+import { describeDoubt } from './state-record.js';
 import { describeChangesDespiteRefusals } from './steps-despite-refusals.js';
 import { describeWork, isInterrupted } from './unfinished-run.js';
 
@@ -95,7 +95,7 @@ function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines)
   const situationLines = selectFindings(plan).situation;
   if (situationLines.length > 0) return summarizeSituation(report, plan, situationLines);
   const summary = summarizeByGoal(report, plan, findings);
-  const body = plan.basis?.refusal === 'recorded' ? [...summary.body, adviseNewRecord(plan)] : summary.body;
+  const body = [...summary.body, ...describeDoubt(plan)];
   return { ...summary, body, despiteRefusals: describeChangesDespiteRefusals(report, plan) };
 }
 

@@ -87,7 +87,8 @@ export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | nul
   if (obstacle !== undefined) return obstacle;
   // Once another version is declared, the log of the one that failed no longer matters.
   const isTried = listTriedReleases(facts, host).some((each) => !versionsDiffer(each, targetVersionOf(host) ?? ''));
-  if (findNewTarget(facts, record) !== null && !isTried)
+  // An offline plan has no log to show.
+  if ((findNewTarget(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
     return { ...describeUnfinished(facts, record), hosts: [host.name] };
   return checkHostEndStates(facts, [host])[0] ?? null;
 }

@@ -1,0 +1,63 @@
+// What the plan of a merge says about the state record from which it starts.
+
+import { byFrontEnd, commandFor } from '../../messages/option-names.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import { formatList } from '../../text/lists.js';
+import { formatTime } from '../../text/time.js';
+import type { RunReport } from '../run-report.js';
+import { describePurpose } from './purpose.js';
+
+/** A notice, with its headline, on why the merge does something else than the edit suggests. */
+export function describeRecordedState({ plan: { clusters } }: RunReport): readonly [string, string] | null {
+  if (clusters.some(isRefusedRepair))
+    return [
+      'The apply of this merge is refused, but the repair may need its edit.',
+      'Merge it only if it follows the advice below.',
+    ];
+  const waiting = clusters.find(({ basis }) => basis?.awaited?.length);
+  if (waiting !== undefined) {
+    const hosts = waiting.basis?.awaited ?? [];
+    const [is, it] = hosts.length > 1 ? ['are', 'they are'] : ['is', 'it is'];
+    return [
+      `The apply of this merge is refused while ${formatList(hosts)} ${is} unavailable.`,
+      `That was so at ${formatRecordTimes([waiting])}, but the plan below assumes that ${it} back. For the fix, and for a new record, ${adviseStatus()}`,
+    ];
+  }
+  const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
+  if (plan === undefined) return null;
+  return [
+    `Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`,
+    `The nodes lacked it at ${formatRecordTimes([plan])}.`,
+  ];
+}
+
+export function isRefusedRepair({ basis }: ClusterPlan): boolean {
+  return basis?.isRefused === true && basis.mayBeRepair === true;
+}
+
+/** The line that ends a summary if the record may be out of date. A run from a terminal leaves none. */
+export function describeDoubt(plan: ClusterPlan): readonly string[] {
+  const { isRefused, isOutdated, isAtWork } = plan.basis ?? {};
+  if (isAtWork) return ['A run is still at work. If it fails, the apply of this merge may be refused.'];
+  if (isOutdated)
+    return [
+      `The last run was cancelled or could not reach the API, so the apply of this merge may be refused. To find out, ${adviseStatus()}`,
+    ];
+  if (!isRefused || isRefusedRepair(plan)) return [];
+  return [
+    `That follows from the state at ${formatRecordTimes([plan])}. If the cluster has changed since, ${adviseStatus()}`,
+  ];
+}
+
+/** Null if no plan starts from a record. */
+export function formatRecordTimes(plans: readonly ClusterPlan[]): string | null {
+  const times = plans.flatMap(({ basis }) => (basis?.takenAt === undefined ? [] : formatTime(basis.takenAt / 1000)));
+  return times.length === 0 ? null : formatList([...new Set(times)]);
+}
+
+function adviseStatus(): string {
+  return byFrontEnd({
+    action: `run ${commandFor('status')}, and then this check again.`,
+    cli: 'run the workflow on GitHub in the mode status, and then this command again.',
+  });
+}

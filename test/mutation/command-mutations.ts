@@ -505,7 +505,30 @@ const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
   },
 ];
 
+const recordTest = (name: string) => ({ file: 'test/commands/state-record.long.test.ts', name });
+
 const SETUP_AND_REVIEW: readonly Mutation[] = [
+  {
+    name: 'review: an expired check run counts as an apply that has not failed',
+    file: 'src/reconcile/assess/review.ts',
+    from: 'return isDirectPush && !hasRuns;',
+    to: 'return false;',
+    test: recordTest('direct push is not retried'),
+  },
+  {
+    name: 'state record: a plan ignores the halted releases',
+    file: 'src/plan/inputs/offline-assumptions.ts',
+    from: 'haltedUpgrade: halted,',
+    to: '',
+    test: recordTest('red until a manual upgrade'),
+  },
+  {
+    name: 'state record: the revert of a failed release is red',
+    file: 'src/report/verdict.ts',
+    from: 'basis.mayBeRepair || report.isDraft',
+    to: 'report.isDraft',
+    test: recordTest('only a manual run can finish'),
+  },
   {
     name: 'init: a secret is replaced without a question',
     file: 'src/cli/init/grant-access.ts',

@@ -357,6 +357,8 @@ var no_steps = __webpack_require__(19604);
 var node_states = __webpack_require__(3672);
 // EXTERNAL MODULE: ./lib/report/summary/parts.js
 var parts = __webpack_require__(11951);
+// EXTERNAL MODULE: ./lib/report/summary/state-record.js
+var state_record = __webpack_require__(79928);
 // EXTERNAL MODULE: ./lib/report/summary/summary.js + 1 modules
 var summary_summary = __webpack_require__(71517);
 // EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
@@ -364,6 +366,7 @@ var unfinished_run = __webpack_require__(91268);
 // EXTERNAL MODULE: ./lib/report/verdict.js
 var verdict = __webpack_require__(60975);
 ;// CONCATENATED MODULE: ./lib/report/terminal-report.js
+
 
 
 
@@ -398,10 +401,11 @@ function buildTerminalReport(report, options) {
     const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report, options) : undefined;
     const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
     const { sections, unchanged } = (0,report_document/* buildClusterSections */.FH)(clusters, (plan) => buildSection(report, plan, options));
+    const recordedAt = (0,state_record/* formatRecordTimes */.d$)(clusters);
     const introduction = (0,block/* textBlocks */.IH)([
-        ...(0,merge_notices/* listMergeNotices */.Qj)(report).flat(),
+        ...(0,merge_notices/* listMergeNotices */.Q)(report).flat(),
         ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
-        ...(clusters.some(({ basis }) => basis?.takenAt) ? (0,merge_notices/* describeStateRecords */.pO)(report) : []),
+        ...(recordedAt === null ? [] : [`This plan starts from the state that a run on GitHub recorded at ${recordedAt}.`]),
         ...(0,no_steps/* describeUnchangedClusters */.GZ)(report, unchanged),
     ]);
     return (0,legend/* withLegend */.m)([...introduction, ...sections, ...details, ...summary], report.legend);

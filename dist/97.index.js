@@ -14770,8 +14770,8 @@ var lists = __webpack_require__(80314);
 
 
 function findBasis(merge, own, intent, isOutdated) {
-    const { recorded } = merge.input;
-    const { cluster, impact, parts } = merge.plan;
+    const { recorded, ...edit } = own.input;
+    const { cluster, impact, parts, refusals, preflight } = merge.plan;
     const planned = new Set([...impact.restarted, ...impact.started]);
     const isInDoubt = (name) => {
         const node = recorded?.nodes.get(name);
@@ -14782,46 +14782,47 @@ function findBasis(merge, own, intent, isOutdated) {
     const mayRestart = (0,lists/* namesOf */.eZ)(cluster.hosts).filter((name) => cluster.isEnabled && !planned.has(name) && isInDoubt(name));
     if (recorded === undefined)
         return { mayRestart };
-    const keepsVersions = (own.input.desired.cluster.versionChanges ?? []).length === 0;
-    const isCatchingUp = keepsVersions && parts !== undefined && parts.upgrade.impact.restarted.length > 0;
-    const refusal = explainRefusal(merge, own, intent);
+    const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
+    const isRefused = refusals.length > 0 && own.plan.refusals.length > 0 && (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length === 0;
     return {
         mayRestart,
         takenAt: recorded.takenAt,
-        isCatchingUp,
-        refusal,
-        awaited: findAwaited(merge, own.input, intent),
+        isOutdated,
+        awaitsRemoval: recorded.awaitsRemoval,
+        isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
+        isRefused,
+        awaited: refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [],
+        mayBeRepair: !(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded),
     };
 }
-function findAwaited({ input, plan }, edit, intent) {
-    const { recorded } = input;
-    const away = (0,state_record/* listMarked */.X)(recorded, 'unreachable');
-    if (recorded === undefined || away.length === 0 || plan.refusals.length > 0)
-        return undefined;
-    const { refusals } = (0,apply_and_upgrade/* planApplyAndUpgrade */.L)({ ...input, recorded: { ...recorded, away } }, intent);
-    if (refusals.length === 0)
-        return undefined;
-    const named = away.filter((name) => refusals.some(({ hosts }) => hosts.includes(name)));
-    const hasDeadServer = edit.desired.base?.servers.some((name) => away.includes(name));
-    const mayBeRepair = edit.changes.some(({ kind }) => kind === 'connection' || (hasDeadServer && kind !== 'controller-off'));
-    return { hosts: named.length > 0 ? named : away, mayBeRepair };
+function listFaultyHosts(record) {
+    return [...(0,state_record/* listMarked */.X)(record, 'unreachable'), ...(0,state_record/* listMarked */.X)(record, 'blocked')];
 }
-function explainRefusal({ plan }, own, intent) {
-    const { recorded, ...edit } = own.input;
-    if (recorded === undefined || plan.refusals.length === 0 || own.plan.refusals.length === 0)
-        return undefined;
-    if ((0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length > 0)
-        return undefined;
-    return isPartOfRepair(edit, recorded) && !(0,check/* isBlocked */.lT)(plan.preflight) ? 'part-of-repair' : 'recorded';
+function listAwaitedHosts({ recorded, ...input }, intent) {
+    const faulty = recorded ? listFaultyHosts(recorded) : [];
+    if (recorded === undefined || faulty.length === 0)
+        return [];
+    const { refusals } = (0,apply_and_upgrade/* planApplyAndUpgrade */.L)({ ...input, recorded: { ...recorded, keepsFaults: true } }, intent);
+    const named = faulty.filter((name) => refusals.some(({ hosts }) => hosts.includes(name)));
+    return named.length === 0 && refusals.length > 0 ? faulty : named;
 }
-function isPartOfRepair({ desired, changes }, record) {
+function mayBeRepair({ desired, changes }, record) {
     const stoppedAt = [...(0,state_record/* listMarked */.X)(record, 'active'), ...(0,state_record/* listMarked */.X)(record, 'down')];
-    if (changes.some(({ host }) => stoppedAt.includes(host)))
+    const troubled = [...stoppedAt, ...listFaultyHosts(record)];
+    const hasTroubledServer = desired.base?.servers.some((name) => troubled.includes(name));
+    const repairsHost = changes.some(({ host, kind }) => hasTroubledServer || (troubled.includes(host) && kind !== 'promotion' && kind !== 'join-url'));
+    const { versionChanges = [] } = desired.cluster;
+    if (repairsHost || (versionChanges.length === 0 && (0,state_record/* listMarked */.X)(record, 'blocked').length > 0))
         return true;
-    if (!record.maintenance?.target && stoppedAt.length === 0)
-        return false;
-    const halted = record.halted?.split(', ') ?? [];
-    return (desired.cluster.versionChanges ?? []).some(({ from, to }) => (0,k3s_version/* isOlderThan */.UM)(to ?? '', from ?? '') && halted.every((each) => (0,k3s_version/* versionsDiffer */.Oi)(each, to ?? '')));
+    const isAmong = (version, releases) => releases.some((each) => !(0,k3s_version/* versionsDiffer */.Oi)(each, version));
+    const running = [...new Set([...record.nodes.values()].flatMap(({ release }) => release ?? []))];
+    return versionChanges.some(({ from, to }) => {
+        if (from === null || to === null)
+            return false;
+        if ((0,k3s_version/* isOlderThan */.UM)(to, from))
+            return isAmong(to, running) || !isAmong(to, record.halted?.split(', ') ?? []);
+        return isAmong(to, running);
+    });
 }
 
 // EXTERNAL MODULE: ./lib/plan/outline/goals.js
@@ -14853,30 +14854,10 @@ async function findLastApplies(context, desired, tip) {
     if (io.listEarlierRuns === undefined)
         return NO_APPLIES;
     const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
-    const runsOf = new Map();
-    let recorded;
-    let green;
-    let withoutCheck = 0;
-    for (const commit of commits.slice(0, MAX_COMMITS)) {
-        const runs = await io.listEarlierRuns(commit, fleets.head.inventory);
-        if (runs === null)
-            return { ...NO_APPLIES, isUnknown: true };
-        runsOf.set(commit, runs);
-        recorded = findNewestRecord(runs, desired, recorded);
-        const outcome = (0,earlier_runs/* inferOutcome */.NS)(runs);
-        if (recorded?.applied) {
-            if (commit === recorded.applied || (await isConclusive(context, recorded.applied, recorded, tip)))
-                break;
-        }
-        else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
-            green ??= commit;
-            if (recorded || !desired.cluster.isEnabled || runs.every(({ records }) => records === null))
-                break;
-        }
-        withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
-        if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK)
-            break;
-    }
+    const found = await searchRuns(context, io.listEarlierRuns, desired, commits.slice(0, MAX_COMMITS));
+    if (found === null)
+        return { ...NO_APPLIES, isUnknown: true };
+    const { runsOf, recorded, green } = found;
     const isOnBranch = recorded?.applied && (await repository.isAncestor(recorded.applied, tip)) === 'yes';
     const known = green ?? (isOnBranch ? recorded?.applied : null);
     const later = known && commits.includes(known) ? commits.slice(0, commits.indexOf(known)) : commits;
@@ -14884,13 +14865,42 @@ async function findLastApplies(context, desired, tip) {
     const stopped = unfinished.filter((commit) => runsOf.get(commit)?.some(({ isStopped }) => isStopped));
     const oldest = unfinished.at(-1);
     const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
-    const unrecorded = [...runsOf.values()]
-        .flat()
-        .filter(({ mode, conclusion, time }) => (0,command_properties/* changesHosts */.HL)(mode) && conclusion !== 'success' && time > (recorded?.takenAt ?? 0));
+    const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
+    const unrecorded = [...runsOf.values()].flat().filter(({ mode, records, conclusion, time }) => {
+        const contactsHosts = (0,command_properties/* changesHosts */.HL)(mode) || records !== null;
+        return contactsHosts && conclusion !== 'success' && time > (recorded?.takenAt ?? 0);
+    });
     const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
     const isOutdated = recorded !== undefined && unrecorded.length > 0;
-    const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
     return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
+}
+async function searchRuns(context, listEarlierRuns, desired, commits) {
+    const { fleets } = context;
+    const search = { runsOf: new Map() };
+    let withoutCheck = 0;
+    for (const commit of commits) {
+        const runs = await listEarlierRuns(commit, fleets.head.inventory);
+        if (runs === null)
+            return null;
+        search.runsOf.set(commit, runs);
+        const recorded = findNewestRecord(runs, desired, search.recorded);
+        search.recorded = recorded;
+        const outcome = (0,earlier_runs/* inferOutcome */.NS)(runs);
+        if (recorded?.applied) {
+            if (commit === recorded.applied ||
+                (await isConclusive(context, recorded.applied, recorded, commits[0] ?? commit)))
+                break;
+        }
+        else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
+            search.green ??= commit;
+            if (recorded || !desired.cluster.isEnabled || runs.every(({ records }) => records === null))
+                break;
+        }
+        withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
+        if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK)
+            break;
+    }
+    return search;
 }
 function findNewestRecord(runs, { cluster, base, hosts }, newest) {
     for (const { records, time } of runs.toSorted((a, b) => b.time - a.time)) {
@@ -15005,7 +15015,8 @@ async function planFromHistory(context, base, history) {
         const merge = other?.plan.base && !other.plan.preview ? other : edit;
         const { isOutdated = false, isAtWork } = history[index] ?? {};
         const basis = findBasis(merge, edit, context.intent, isOutdated);
-        return { ...merge.plan, basis: { ...basis, isAtWork, repairsInventory: edit.plan.base !== base } };
+        const mayBeRepair = basis.mayBeRepair || edit.plan.base !== base;
+        return { ...merge.plan, basis: { ...basis, isAtWork, mayBeRepair } };
     });
     if (history.some(({ isUnknown }) => isUnknown))
         return { plans, unapplied: 'unknown' };
@@ -21056,7 +21067,7 @@ function adviseOnVersion({ after }, pairs, version, hasFault) {
     const manual = pairs.some(({ host }) => host.hostsHeadscale) ? (0,_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__/* .findManuallyRestartedServer */ .Iv)(after) : undefined;
     if (manual !== undefined)
         order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
-    if (!after.isEnabled)
+    if (after.isEnabled === false)
         order = 'fleet-role upgrades no node while fleet_role_enabled is not true.';
     const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUncheckedRelease */ .hM)(version);
     if (unchecked !== null)
@@ -26408,12 +26419,13 @@ function readEarlierRuns(runs, inventories) {
     });
 }
 function inferOutcome(runs) {
-    const telling = runs.filter(({ mode }) => ['apply', 'drift'].includes(mode));
-    if (telling.some(({ conclusion }) => conclusion === 'success'))
+    const runsOf = (wanted) => runs.filter(({ mode }) => mode === wanted);
+    const [applies, driftChecks] = [runsOf('apply'), runsOf('drift')];
+    if ([...applies, ...driftChecks].some(({ conclusion }) => conclusion === 'success'))
         return 'applied';
-    if (telling.some(({ mode }) => mode !== 'drift'))
+    if (applies.length > 0)
         return 'unfinished';
-    return telling.length > 0 ? 'drifted' : 'none';
+    return driftChecks.length > 0 ? 'drifted' : 'none';
 }
 
 
@@ -26925,7 +26937,7 @@ function buildLogEnding(report) {
         return [...(0,block/* textBlocks */.IH)((0,summary/* listClosingLines */.px)(report, plan)), ...next];
     });
     return sections.length > 0
-        ? [...sections, ...(0,block/* textBlocks */.IH)((0,merge_notices/* listMergeNotices */.Qj)(report).flat())]
+        ? [...sections, ...(0,block/* textBlocks */.IH)((0,merge_notices/* listMergeNotices */.Q)(report).flat())]
         : (0,block/* textBlocks */.IH)([(0,report_document/* formatTitle */.Ef)(report)]);
 }
 
@@ -27384,11 +27396,13 @@ function unreviewed(reason) {
 /* harmony export */   vJ: () => (/* binding */ isRecordOf),
 /* harmony export */   xo: () => (/* binding */ parseStateRecords)
 /* harmony export */ });
-/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(171);
-/* harmony import */ var _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80524);
-/* harmony import */ var _state_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51077);
-/* harmony import */ var _state_state_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(28220);
-/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(23619);
+/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1473);
+/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(171);
+/* harmony import */ var _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80524);
+/* harmony import */ var _state_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51077);
+/* harmony import */ var _state_state_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(28220);
+/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23619);
+
 
 
 
@@ -27396,10 +27410,12 @@ function unreviewed(reason) {
 
 const RECORDS = /^<!-- fleet-role state v1 (\[.*\]) -->$/;
 const COMMIT = /^[0-9a-f]{40,64}$/;
-const idOf = (name) => (0,_hashes_js__WEBPACK_IMPORTED_MODULE_3__/* .shortHash */ .B)(name).slice(0, 10);
+const findBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .createHostBlockerCheck */ .H)('access', 'installation', 'machine', 'node', 'files', 'datastore');
+const idOf = (name) => (0,_hashes_js__WEBPACK_IMPORTED_MODULE_4__/* .shortHash */ .B)(name).slice(0, 10);
 function formatStateRecords(states, { plan }) {
     const stored = [...states].flatMap((state) => {
-        const record = (0,_state_state_record_js__WEBPACK_IMPORTED_MODULE_2__/* .recordState */ .D)(new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A(state));
+        const facts = new _state_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .Facts */ .A(state);
+        const record = (0,_state_state_record_js__WEBPACK_IMPORTED_MODULE_3__/* .recordState */ .D)(facts, (host) => findBlocker(facts, host) !== null);
         if (record === null)
             return [];
         const { name } = state.desired.cluster;
@@ -27411,7 +27427,7 @@ function formatStateRecords(states, { plan }) {
         return [{ cluster: idOf(name), ...record, isStopped: refusals.some(({ code }) => code === 'plan-differs'), nodes }];
     });
     const json = JSON.stringify(stored).replaceAll('>', '\\u003e');
-    return `<!-- fleet-role state v1 ${json.length > _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .LIMITS */ .b1.checkRun ? '[]' : json} -->`;
+    return `<!-- fleet-role state v1 ${json.length > _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .LIMITS */ .b1.checkRun ? '[]' : json} -->`;
 }
 function parseStateRecords(text) {
     try {
@@ -27427,7 +27443,7 @@ function isWellFormed({ applied, begun, halted, maintenance, wayBack, nodes }) {
     return (begun.concat(applied ?? []).every((commit) => typeof commit === 'string' && COMMIT.test(commit)) &&
         [halted, maintenance?.target, wayBack?.release, ...ofNodes].every((each) => typeof (each ?? '') === 'string') &&
         nodes.every(({ hosts }) => typeof hosts === 'string') &&
-        (maintenance === undefined || _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_4__/* .MAINTENANCE_MODES */ .l.includes(maintenance.mode)) &&
+        (maintenance === undefined || _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_5__/* .MAINTENANCE_MODES */ .l.includes(maintenance.mode)) &&
         !Number.isNaN(new Date(wayBack?.savedAt ?? 0).getTime()));
 }
 function isRecordOf({ cluster }, names) {
@@ -33330,8 +33346,10 @@ function assumeBase(desired, rollsOut = false, recorded) {
     const baseServers = baseHosts.filter(({ role }) => role === 'server');
     const lost = new Set(hosts.filter((entry) => (0,declared_lost/* isDeclaredLost */.H)(desired, entry)).map(({ host }) => host.name));
     const gone = new Set(hosts.filter((entry) => entry.addressTakenBy !== undefined).map(({ host }) => host.name));
-    const isUp = ({ name }) => !lost.has(name) && !gone.has(name) && !recorded?.away?.includes(name);
     const recordOf = ({ name }) => recorded?.nodes.get(name) ?? { marks: [] };
+    const hasFault = (host, mark) => recorded?.keepsFaults === true && recordOf(host).marks.includes(mark);
+    const isAway = (host) => hasFault(host, 'unreachable') || (hasFault(host, 'blocked') && baseServers.some(({ name }) => name === host.name));
+    const isUp = (host) => !lost.has(host.name) && !gone.has(host.name) && !isAway(host);
     const works = (host) => isUp(host) && !recordOf(host).marks.includes('down');
     const isEtcd = base?.datastore !== 'sqlite' || (0,assumed_datastore/* correctsDatastore */.xf)(desired);
     const isManaged = base?.isEnabled === true;
@@ -33343,8 +33361,12 @@ function assumeBase(desired, rollsOut = false, recorded) {
         nodes: (0,known/* known */.eO)(new Map(nodes)),
         record: (0,known/* known */.eO)(isManaged ? assumeApplyRecord(baseHosts, isEtcd, recorded) : null),
     };
-    const observe = (entry) => (0,state_desired/* observationIfAddressTaken */.lO)(entry) ??
-        (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)) : LOST);
+    const observe = (entry) => {
+        if (!isUp(entry.host))
+            return (0,state_desired/* observationIfAddressTaken */.lO)(entry) ?? LOST;
+        const obstacle = hasFault(entry.host, 'blocked') ? ASSUMED : null;
+        return { ...assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)), obstacle };
+    };
     const responding = hosts.filter(({ host, before }) => before?.role === 'server' && works(host));
     return {
         isLive: false,
@@ -33994,7 +34016,7 @@ function collectNotes(state, atStart, steps, atEnd) {
         ...(0,assumed_datastore/* assumedDatastoreNotes */.nG)(state),
         ...(0,join_urls/* assumedJoinNotes */.gK)(atStart, steps),
         ...(0,state_notes/* collectStateNotes */.R)(state, atEnd),
-        ...(0,unfinished/* maintenanceNotes */.PL)(atStart),
+        ...(state.observed.isLive || steps.length === 0 ? (0,unfinished/* maintenanceNotes */.PL)(atStart) : []),
         ...skippedServerNotes(atEnd),
         ...pendingNotes(atEnd),
         ...(0,playbooks/* provisioningNotes */.T)(atStart),
@@ -39309,7 +39331,7 @@ function checkFailedUpgrade(facts, host) {
     if (obstacle !== undefined)
         return obstacle;
     const isTried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host) ?? ''));
-    if ((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried)
+    if (((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
         return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
@@ -46036,7 +46058,6 @@ function once(work, keyOf = () => '') {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   IM: () => (/* binding */ summarizeApply),
-/* harmony export */   Y0: () => (/* binding */ affectsNodes),
 /* harmony export */   YV: () => (/* binding */ summarizePlanned),
 /* harmony export */   vT: () => (/* binding */ lacksReview)
 /* harmony export */ });
@@ -46862,6 +46883,8 @@ var no_steps = __webpack_require__(19604);
 var node_states = __webpack_require__(3672);
 // EXTERNAL MODULE: ./lib/report/summary/purpose.js
 var purpose = __webpack_require__(77503);
+// EXTERNAL MODULE: ./lib/report/summary/state-record.js
+var state_record = __webpack_require__(79928);
 // EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
 var steps_despite_refusals = __webpack_require__(34173);
 // EXTERNAL MODULE: ./lib/report/summary/summary.js + 1 modules
@@ -46869,6 +46892,7 @@ var summary_summary = __webpack_require__(71517);
 // EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
 var unfinished_run = __webpack_require__(91268);
 ;// CONCATENATED MODULE: ./lib/report/document.js
+
 
 
 
@@ -46917,8 +46941,8 @@ function describeMainCluster(report) {
     const chosen = (0,drift/* findWorstCluster */.b)(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
     if (chosen === undefined)
         return 'No cluster was found.';
-    const [notice] = (0,merge_notices/* listMergeNotices */.Qj)(report);
-    if (notice !== undefined && (refused === undefined || refused.basis?.refusal === 'part-of-repair'))
+    const [notice] = (0,merge_notices/* listMergeNotices */.Q)(report);
+    if (notice !== undefined && (refused === undefined || (0,state_record/* isRefusedRepair */.Iw)(refused)))
         return notice[0];
     const isInherited = refused !== undefined && report.isPullRequest && report.sameInventory && !plan.observed;
     const result = `${isInherited ? 'Already on the base branch: ' : ''}${(0,summary_summary/* describeResult */.dy)(report, chosen)}`;
@@ -46949,7 +46973,7 @@ function buildContent(report) {
     const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report) : undefined;
     const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
     const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan));
-    const notices = (0,merge_notices/* listMergeNotices */.Qj)(report).map((lines) => ({ kind: 'text', lines, hasHeadline: true }));
+    const notices = (0,merge_notices/* listMergeNotices */.Q)(report).map((lines) => ({ kind: 'text', lines, hasHeadline: true }));
     const changes = (0,block/* textBlocks */.IH)(report.plan.clusters.length > 1 ? (0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report) : []);
     return [...summary, ...details, ...changes, ...notices, ...sections, buildFooter(report, unchanged)];
 }
@@ -47017,8 +47041,12 @@ function describeComparison(report) {
     const assumed = report.skippedBase
         ? `that commit, because the later commit ${shortenCommit(report.skippedBase)} is not known to be applied`
         : 'the base commit';
-    const offline = `This plan is offline: hosts were not contacted, and are assumed to be healthy and to match ${assumed}.`;
-    return [comparison, offline, ...(0,merge_notices/* describeStateRecords */.pO)(report)].join(' ');
+    const offline = `${comparison} This plan is offline: hosts were not contacted, and are assumed to be healthy and to match ${assumed}`;
+    const times = (0,state_record/* formatRecordTimes */.d$)(report.plan.clusters);
+    if (times !== null)
+        return `${offline}, apart from the state that was recorded at ${times}.`;
+    const lacksRecord = report.plan.clusters.some(({ basis, cluster }) => cluster.isEnabled && basis && !basis.isAtWork);
+    return lacksRecord ? `${offline}. No state record was found, so their k3s version is assumed too.` : `${offline}.`;
 }
 function describeBase({ plan: { base, clusters } }) {
     if (base !== null)
@@ -47863,7 +47891,7 @@ function repeatsRefusal({ code, hosts }, { refusals }) {
 function isUnchanged(plan) {
     const { situation, warnings, remedies } = selectFindings(plan);
     const hasDriftHeadline = Boolean(plan.drift?.headline);
-    if (!plan.cluster.valid || hasDriftHeadline)
+    if (!plan.cluster.valid || hasDriftHeadline || plan.basis?.awaitsRemoval)
         return false;
     const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies, plan.basis?.mayRestart ?? []];
     return lists.every((list) => list.length === 0);
@@ -48031,11 +48059,9 @@ function formatReplaced(removed) {
 /* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(40906);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(18297);
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33378);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60975);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(55975);
-/* harmony import */ var _parts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11951);
-
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(55975);
+/* harmony import */ var _parts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(11951);
 
 
 
@@ -48055,7 +48081,7 @@ function describeHowToApply(report, plan) {
     if (plan.refusals.length > 0)
         return [`The other changes can be applied. ${duration}`];
     const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-    if (report.merge?.effect === 'other-branch' || awaitsReview || (0,_verdict_js__WEBPACK_IMPORTED_MODULE_8__/* .awaitsOperator */ .Wn)(report))
+    if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.awaited?.length)
         return [duration];
     const added = listHostsToInstall(report, plan);
     if (added.length > 0) {
@@ -48067,7 +48093,7 @@ function describeHowToApply(report, plan) {
     if (plan.preview || (report.isDraft && prerequisite === null))
         return [duration];
     if (reportKind !== 'proposal')
-        return [`${_parts_js__WEBPACK_IMPORTED_MODULE_10__/* .NOTHING_CHANGED */ .D} ${duration}`];
+        return [`${_parts_js__WEBPACK_IMPORTED_MODULE_9__/* .NOTHING_CHANGED */ .D} ${duration}`];
     const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
     return [`${merge}${describeAfterMerge(report)} ${duration}`];
 }
@@ -48090,7 +48116,7 @@ function describeAfterMerge({ merge }) {
 }
 function describeDuration({ steps }) {
     const waits = (0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_7__/* .listHostsOfSelectedSteps */ .dv)(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
-    return `The apply takes about ${(0,_impact_js__WEBPACK_IMPORTED_MODULE_9__/* .formatTypicalDuration */ .Eo)(steps)}${waits}.`;
+    return `The apply takes about ${(0,_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .formatTypicalDuration */ .Eo)(steps)}${waits}.`;
 }
 function canInstallFromThisBranch({ cluster, changes }, added) {
     if (added.some(({ role }) => role.to === 'server'))
@@ -48139,7 +48165,7 @@ function adviseSeparatePullRequest(cluster, added) {
         'inventory would change etcd without the lock, preflight checks or a snapshot.');
 }
 function formatHosts(changes) {
-    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .formatList */ .ki)(changes.map(({ host }) => host));
+    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .formatList */ .ki)(changes.map(({ host }) => host));
 }
 function describeMergePrerequisite({ warnings, hosts }) {
     if (warnings.some(({ code }) => code === 'cannot-connect'))
@@ -48158,6 +48184,7 @@ function describeMergePrerequisite({ warnings, hosts }) {
 /* harmony export */   Eo: () => (/* binding */ formatTypicalDuration),
 /* harmony export */   F5: () => (/* binding */ describePossibleRestarts),
 /* harmony export */   TT: () => (/* binding */ describeDisruption),
+/* harmony export */   XN: () => (/* binding */ describeOwnDisruption),
 /* harmony export */   ZL: () => (/* binding */ describeAvailability)
 /* harmony export */ });
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
@@ -48185,11 +48212,20 @@ function describePossibleRestarts(plan) {
         sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
     if (others.length > 0)
         sentences.push(`The apply may restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
+    if (plan.basis?.awaitsRemoval)
+        sentences.push('If a removed host has come back, the apply stops k3s there.');
     return sentences;
+}
+function describeOwnDisruption(plan) {
+    const text = listAffected(plan).size > 0 ? describeDisruption(plan) : describeStarts(plan);
+    return text === null ? [] : [text];
+}
+function listAffected({ impact: { drained, restarted, stopped } }) {
+    return new Set([...drained, ...restarted, ...stopped]);
 }
 function describeKnownDisruption(plan, nothing) {
     const { drained, restarted, stopped, interrupted } = plan.impact;
-    const affected = new Set([...drained, ...restarted, ...stopped]);
+    const affected = listAffected(plan);
     if (affected.size === 0)
         return describeNoDisruption(plan, nothing);
     const sentences = [];
@@ -48546,17 +48582,15 @@ function describeWayBack(plan) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Qj: () => (/* binding */ listMergeNotices),
-/* harmony export */   SO: () => (/* binding */ adviseNewRecord),
-/* harmony export */   pO: () => (/* binding */ describeStateRecords)
+/* harmony export */   Q: () => (/* binding */ listMergeNotices)
 /* harmony export */ });
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61042);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
 /* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66835);
 /* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(60975);
 /* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77503);
+/* harmony import */ var _state_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79928);
 
 
 
@@ -48565,37 +48599,8 @@ function describeWayBack(plan) {
 
 
 function listMergeNotices(report) {
-    const notices = [describeOtherBranch, describeMovedBase, describeUnapplied, describeRecordedState];
+    const notices = [describeOtherBranch, describeMovedBase, describeUnapplied, _state_record_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRecordedState */ .Nw];
     return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
-}
-function describeRecordedState({ plan: { clusters } }) {
-    if (clusters.some(({ basis }) => basis?.refusal === 'part-of-repair'))
-        return ['The merge alone does not finish the repair.', 'Merge this, and then follow the advice below.'];
-    const waiting = clusters.find(({ basis }) => basis?.awaited);
-    if (waiting !== undefined) {
-        const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(waiting.basis?.awaited?.hosts ?? []);
-        return [`The apply of this merge is refused while ${hosts} cannot be reached.`, adviseNewRecord(waiting)];
-    }
-    const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
-    if (plan === undefined)
-        return null;
-    return [`Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan)}`, adviseNewRecord(plan)];
-}
-function describeStateRecords({ plan: { clusters } }) {
-    const bases = clusters.flatMap(({ basis, cluster }) => (cluster.isEnabled && basis) || []);
-    const times = bases.flatMap(({ takenAt }) => (takenAt === undefined ? [] : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTime */ .fU)(takenAt / 1000)));
-    if (times.length > 0)
-        return [`The plan starts from the state that was recorded at ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)([...new Set(times)])}.`];
-    if (bases.some(({ isAtWork }) => isAtWork))
-        return ['A run is still at work, and may change what the merge does.'];
-    return bases.length === 0 ? [] : ['No state record was found, so the k3s version of each node is assumed.'];
-}
-function adviseNewRecord({ basis }) {
-    const fix = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
-        action: `run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}, and then this check again`,
-        cli: "run the workflow's mode status on GitHub, and then this command again",
-    });
-    return `That follows from the state at ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTime */ .fU)((basis?.takenAt ?? 0) / 1000)}. If the cluster has changed since, ${fix}.`;
 }
 function describeOtherBranch({ merge, plan }) {
     if (merge?.effect !== 'other-branch' || plan.clusters.every(_select_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .isUnchanged */ ._5))
@@ -48611,7 +48616,7 @@ function describeMovedBase({ movedBase }) {
     const { branch, files } = movedBase;
     return [
         `This plan is out of date, because the inventory has changed on ${branch}.`,
-        `The plan lacks the latest changes of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(files)}. Update this branch to see what the merge will do.`,
+        `The plan lacks the latest changes of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(files)}. Update this branch to see what the merge will do.`,
     ];
 }
 function describeUnapplied(report) {
@@ -48828,9 +48833,9 @@ function describeSameInventory({ plan: { inventory, head } }, { base }) {
     return `${unchanged} since the last commit (use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
 }
 function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
-    if (plan.basis?.mayRestart.length)
+    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_4__/* .describePossibleRestarts */ .F5)(plan).length > 0)
         return 'No role changes.';
-    if (report.unapplied && report.unapplied !== 'unknown')
+    if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.awaited?.length)
         return `Otherwise there is nothing to do: ${why}.`;
     const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
     return `${lead} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(plan.cluster)}`;
@@ -49026,6 +49031,77 @@ function describeHostGoals(plan) {
     if (assignedByOrder.length === 0)
         return text;
     return `${text} The order of hosts assigns the server role to ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(assignedByOrder)}.`;
+}
+
+
+/***/ }),
+
+/***/ 79928:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Iw: () => (/* binding */ isRefusedRepair),
+/* harmony export */   Me: () => (/* binding */ describeDoubt),
+/* harmony export */   Nw: () => (/* binding */ describeRecordedState),
+/* harmony export */   d$: () => (/* binding */ formatRecordTimes)
+/* harmony export */ });
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(61042);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77503);
+
+
+
+
+function describeRecordedState({ plan: { clusters } }) {
+    if (clusters.some(isRefusedRepair))
+        return [
+            'The apply of this merge is refused, but the repair may need its edit.',
+            'Merge it only if it follows the advice below.',
+        ];
+    const waiting = clusters.find(({ basis }) => basis?.awaited?.length);
+    if (waiting !== undefined) {
+        const hosts = waiting.basis?.awaited ?? [];
+        const [is, it] = hosts.length > 1 ? ['are', 'they are'] : ['is', 'it is'];
+        return [
+            `The apply of this merge is refused while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(hosts)} ${is} unavailable.`,
+            `That was so at ${formatRecordTimes([waiting])}, but the plan below assumes that ${it} back. For the fix, and for a new record, ${adviseStatus()}`,
+        ];
+    }
+    const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
+    if (plan === undefined)
+        return null;
+    return [
+        `Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_1__/* .describePurpose */ .S)(plan)}`,
+        `The nodes lacked it at ${formatRecordTimes([plan])}.`,
+    ];
+}
+function isRefusedRepair({ basis }) {
+    return basis?.isRefused === true && basis.mayBeRepair === true;
+}
+function describeDoubt(plan) {
+    const { isRefused, isOutdated, isAtWork } = plan.basis ?? {};
+    if (isAtWork)
+        return ['A run is still at work. If it fails, the apply of this merge may be refused.'];
+    if (isOutdated)
+        return [
+            `The last run was cancelled or could not reach the API, so the apply of this merge may be refused. To find out, ${adviseStatus()}`,
+        ];
+    if (!isRefused || isRefusedRepair(plan))
+        return [];
+    return [
+        `That follows from the state at ${formatRecordTimes([plan])}. If the cluster has changed since, ${adviseStatus()}`,
+    ];
+}
+function formatRecordTimes(plans) {
+    const times = plans.flatMap(({ basis }) => (basis?.takenAt === undefined ? [] : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTime */ .fU)(basis.takenAt / 1000)));
+    return times.length === 0 ? null : (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)([...new Set(times)]);
+}
+function adviseStatus() {
+    return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
+        action: `run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}, and then this check again.`,
+        cli: 'run the workflow on GitHub in the mode status, and then this command again.',
+    });
 }
 
 
@@ -49244,6 +49320,8 @@ function summarizeApplyAndUpgrade(report, plan, parts, findings) {
     }
     if ((0,verdict/* executesSteps */.gl)(report) || (0,unfinished_run/* isUnfinished */.ui)(report))
         return (0,commands_apply/* summarizeApply */.IM)(report, plan, findings);
+    if (upgrade.impact.restarted.length === 0)
+        return (0,commands_apply/* summarizePlanned */.YV)(report, plan, findings);
     const possible = report.plan.observed ? [] : (0,impact/* describePossibleRestarts */.F5)(plan);
     return (0,commands_apply/* summarizePlanned */.YV)(report, plan, findings, [...possible, ...describeImpact(report, parts)]);
 }
@@ -49264,9 +49342,9 @@ function describeOtherChanges(report, apply) {
 }
 function describeImpact(report, { apply, upgrade }) {
     const hasOtherChanges = apply.steps.length > 0;
-    const lines = (0,commands_apply/* affectsNodes */.Y0)(apply) ? [(0,impact/* describeDisruption */.TT)(apply), ...(0,impact/* describeAvailability */.ZL)(apply)] : [];
+    const lines = [...(0,impact/* describeOwnDisruption */.XN)(apply), ...(0,impact/* describeAvailability */.ZL)(apply)];
     const goal = upgrade.purpose.find((each) => each.kind === 'upgrade');
-    if (goal?.kind !== 'upgrade' || goal.hosts.length === 0)
+    if (goal?.kind !== 'upgrade')
         return lines;
     lines.push(...describeReleases(goal, hasOtherChanges), (0,impact/* describeDisruption */.TT)(upgrade), ...(0,impact/* describeAvailability */.ZL)(upgrade));
     const isOrderOpen = !report.plan.observed || hasOtherChanges;
@@ -49300,14 +49378,14 @@ var preflight = __webpack_require__(35608);
 var select_findings = __webpack_require__(66835);
 // EXTERNAL MODULE: ./lib/report/summary/how-to-apply.js
 var how_to_apply = __webpack_require__(72596);
-// EXTERNAL MODULE: ./lib/report/summary/merge-notices.js
-var merge_notices = __webpack_require__(75409);
 // EXTERNAL MODULE: ./lib/report/summary/no-steps.js
 var no_steps = __webpack_require__(19604);
 // EXTERNAL MODULE: ./lib/report/summary/node-states.js
 var node_states = __webpack_require__(3672);
 // EXTERNAL MODULE: ./lib/report/summary/parts.js
 var parts = __webpack_require__(11951);
+// EXTERNAL MODULE: ./lib/report/summary/state-record.js
+var state_record = __webpack_require__(79928);
 // EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
 var steps_despite_refusals = __webpack_require__(34173);
 ;// CONCATENATED MODULE: ./lib/report/summary/summary.js
@@ -49376,7 +49454,7 @@ function summarize(report, plan, findings) {
     if (situationLines.length > 0)
         return summarizeSituation(report, plan, situationLines);
     const summary = summarizeByGoal(report, plan, findings);
-    const body = plan.basis?.refusal === 'recorded' ? [...summary.body, (0,merge_notices/* adviseNewRecord */.SO)(plan)] : summary.body;
+    const body = [...summary.body, ...(0,state_record/* describeDoubt */.Me)(plan)];
     return { ...summary, body, despiteRefusals: (0,steps_despite_refusals/* describeChangesDespiteRefusals */.yV)(report, plan) };
 }
 function summarizeSituation(report, plan, situationLines) {
@@ -49553,10 +49631,8 @@ function computeClusterResult(report, plan) {
         return 'unchanged';
     if (!cluster.valid)
         return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
-    if (basis?.refusal === 'recorded')
-        return 'refused';
-    if (basis?.refusal === 'part-of-repair')
-        return 'planned';
+    if (basis?.isRefused)
+        return basis.mayBeRepair || report.isDraft ? 'planned' : 'refused';
     if (refusals.length > 0)
         return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
     if (steps.length === 0)
@@ -49568,10 +49644,11 @@ function computeClusterResult(report, plan) {
     return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
 }
 function awaitsOperator({ unapplied, sameInventory, isDraft, plan }) {
-    if (sameInventory || isDraft || plan.clusters.some(({ basis }) => basis?.repairsInventory))
+    if (sameInventory || isDraft)
         return false;
-    const awaitsHost = plan.clusters.some(({ basis }) => basis?.awaited?.mayBeRepair === false);
-    return awaitsHost || (unapplied !== 'unknown' && unapplied?.awaitsReview === true);
+    if (unapplied !== 'unknown' && unapplied?.awaitsReview && unapplied.isBaseValid)
+        return true;
+    return plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair);
 }
 function toleratesInventoryErrors(report, { cluster }) {
     if (!report.sameInventory)
@@ -53599,7 +53676,7 @@ function isDriftCheck({ mode }) {
 /* harmony import */ var _upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27611);
 
 
-function recordState(facts) {
+function recordState(facts, hasBlocker) {
     const { apiServers, nodes, record } = facts.members;
     const isRead = apiServers.some(({ name }) => facts.state.observed.servers.get(name)?.record.kind === 'known');
     if (nodes === null || !isRead)
@@ -53608,6 +53685,7 @@ function recordState(facts) {
     return {
         applied: record?.commit ?? null,
         begun: (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts).commits,
+        awaitsRemoval: (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts).removed.length > 0,
         halted: haltedUpgrade,
         maintenance: maintenance && {
             mode: maintenance.mode,
@@ -53615,15 +53693,16 @@ function recordState(facts) {
             usesCommand: maintenance.usesCommand,
         },
         wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
-        nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host)])),
+        nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host, hasBlocker(host))])),
     };
 }
-function recordNode(facts, host) {
-    const marks = Object.entries(testMarks(facts, host)).flatMap(([mark, applies]) => applies ? mark : []);
+function recordNode(facts, host, hasBlocker) {
+    const marks = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) => applies ? mark : []);
     return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, marks };
 }
-function testMarks(facts, host) {
+function testMarks(facts, host, hasBlocker) {
     const { name } = host;
+    const isUnreachable = host.observation?.kind === 'unreachable' && !host.answersSsh;
     const { maintenance, wayBack } = facts.members.record ?? {};
     const { deferred, unverified } = (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts);
     const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .isDown */ .Pj)(facts, host);
@@ -53637,7 +53716,8 @@ function testMarks(facts, host) {
         'taken-out': host.isTakenOut,
         down: isLeftDown,
         crashing: isLeftDown && host.keepsExiting,
-        unreachable: host.observation?.kind === 'unreachable',
+        unreachable: isUnreachable,
+        blocked: hasBlocker && !isUnreachable && !host.isTakenOut,
         unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
         backup: wayBack?.backup?.startsWith(`${name}:/`),
     };

@@ -48599,7 +48599,8 @@ function describeWayBack(plan) {
 
 
 function listMergeNotices(report) {
-    const notices = [describeOtherBranch, describeMovedBase, describeUnapplied, _state_record_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRecordedState */ .Nw];
+    const history = [describeUnapplied, _state_record_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRecordedState */ .Nw];
+    const notices = [describeOtherBranch, describeMovedBase, ...((0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForHost */ .Ds)(report) ? history.toReversed() : history)];
     return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
 }
 function describeOtherBranch({ merge, plan }) {
@@ -48637,7 +48638,7 @@ function describeUnapplied(report) {
         ];
     }
     if (awaitsReview) {
-        const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .awaitsOperator */ .Wn)(report) ? ', and then this check again' : ' after the merge';
+        const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForReview */ .Ro)(report) ? ', and then this check again' : ' after the merge';
         return [
             `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S).join(' ')}`,
             `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}${accept}. Otherwise, revert that commit.`,
@@ -49595,7 +49596,8 @@ function describeWork(report, plan) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Wn: () => (/* binding */ awaitsOperator),
+/* harmony export */   Ds: () => (/* binding */ failsForHost),
+/* harmony export */   Ro: () => (/* binding */ failsForReview),
 /* harmony export */   gl: () => (/* binding */ executesSteps),
 /* harmony export */   zG: () => (/* binding */ computeVerdict)
 /* harmony export */ });
@@ -49614,7 +49616,7 @@ function computeVerdict(report) {
     const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
     if (failures.length > 0 || cancelled)
         results.add('failed');
-    if (awaitsOperator(report))
+    if (failsForReview(report) || failsForHost(report))
         results.add('refused');
     const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
     const steps = plan.clusters.flatMap((cluster) => cluster.steps);
@@ -49643,12 +49645,15 @@ function computeClusterResult(report, plan) {
         return 'planned';
     return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
 }
-function awaitsOperator({ unapplied, sameInventory, isDraft, plan }) {
-    if (sameInventory || isDraft)
-        return false;
-    if (unapplied !== 'unknown' && unapplied?.awaitsReview && unapplied.isBaseValid)
-        return true;
-    return plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair);
+function failsForReview(report) {
+    const { unapplied } = report;
+    return editsInventory(report) && unapplied !== 'unknown' && unapplied?.awaitsReview === true && unapplied.isBaseValid;
+}
+function failsForHost(report) {
+    return (editsInventory(report) && report.plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair));
+}
+function editsInventory({ sameInventory, isDraft }) {
+    return !sameInventory && !isDraft;
 }
 function toleratesInventoryErrors(report, { cluster }) {
     if (!report.sameInventory)

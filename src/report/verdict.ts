@@ -26,7 +26,7 @@ export function computeVerdict(report: RunReport): Verdict {
   }
   const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
   if (failures.length > 0 || cancelled) results.add('failed');
-  if (awaitsOperator(report)) results.add('refused');
+  if (failsForReview(report) || failsForHost(report)) results.add('refused');
   const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
   const steps = plan.clusters.flatMap((cluster) => cluster.steps);
   const isSuccess = result === 'applied' || result === 'planned' || result === 'unchanged';
@@ -52,14 +52,22 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
   return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
 }
 
-/**
- * Whether a plan is red although it has no refusal, because a change awaits review or a host was unavailable. An edit
- * that leaves the inventory alone may be the repair of the workflow, which the manual run needs first.
- */
-export function awaitsOperator({ unapplied, sameInventory, isDraft, plan }: RunReport): boolean {
-  if (sameInventory || isDraft) return false;
-  if (unapplied !== 'unknown' && unapplied?.awaitsReview && unapplied.isBaseValid) return true;
-  return plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair);
+/** Whether a stop for review makes a plan red. The manual apply that ends it needs a valid inventory. */
+export function failsForReview(report: RunReport): boolean {
+  const { unapplied } = report;
+  return editsInventory(report) && unapplied !== 'unknown' && unapplied?.awaitsReview === true && unapplied.isBaseValid;
+}
+
+/** Whether a host that was unavailable makes a plan red, although the plan assumes that it is back. */
+export function failsForHost(report: RunReport): boolean {
+  return (
+    editsInventory(report) && report.plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair)
+  );
+}
+
+/** Any other pull request may be the repair of the workflow, which a manual run needs first. */
+function editsInventory({ sameInventory, isDraft }: RunReport): boolean {
+  return !sameInventory && !isDraft;
 }
 
 /** An inventory error that existed before fails neither an unrelated pull request nor a run on an unmanaged cluster. */

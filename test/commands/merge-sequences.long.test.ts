@@ -117,7 +117,9 @@ class Sequence {
     if (isCurrent && check.conclusion === 'success') {
       const roles = [...this.#roles].map(([host, role]) => `${role} ${host}`);
       expect(roles, story).toEqual(expect.arrayContaining(shown));
-      expect(last.check.conclusion, story).toBe('success');
+      // A host that slept through the last run has woken since its state record.
+      if (last.check.conclusion !== 'success')
+        expect(last.check.title, story).toMatch(/is refused while .* unavailable/);
     }
   }
 

@@ -6,13 +6,15 @@ import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import { formatList } from '../../text/lists.js';
 import type { RunReport, UnappliedChange } from '../run-report.js';
 import { isUnchanged } from '../select-findings.js';
-import { awaitsOperator } from '../verdict.js';
+import { failsForHost, failsForReview } from '../verdict.js';
 import { describePurpose } from './purpose.js';
 import { describeRecordedState } from './state-record.js';
 
 /** Each notice is a headline and its explanation. */
 export function listMergeNotices(report: RunReport): readonly (readonly [string, string])[] {
-  const notices = [describeOtherBranch, describeMovedBase, describeUnapplied, describeRecordedState];
+  const history = [describeUnapplied, describeRecordedState];
+  // The title of a red check says why it is red.
+  const notices = [describeOtherBranch, describeMovedBase, ...(failsForHost(report) ? history.toReversed() : history)];
   return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
 }
 
@@ -51,7 +53,7 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
     ];
   }
   if (awaitsReview) {
-    const accept = awaitsOperator(report) ? ', and then this check again' : ' after the merge';
+    const accept = failsForReview(report) ? ', and then this check again' : ' after the merge';
     return [
       `Merging does not apply a change that awaits review: ${retried.map(describePurpose).join(' ')}`,
       `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${quoteCommands(APPLY)}${accept}. Otherwise, revert that commit.`,

@@ -5,6 +5,8 @@ import { hasKubelet, machineOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';
 import { MaintainedFleet, NEW, playbook } from './maintenance.js';
 import { followAdvice } from './operator.js';
+import { worldOf } from './sequences.js';
+import { killedInRollback } from './support.js';
 import { ahead, courseOf, FIX, failsAt, MINOR, OLD, PATCH, textOf, upgradingWorld } from './upgrading-world.js';
 import type { World } from './world.js';
 
@@ -440,4 +442,17 @@ test('a restart records its snapshot while the servers run different minor relea
   await fleet.run('upgrade', { host: 'n2' });
   await fleet.run('restart', { host: 'n3', failing: 'await-workloads' });
   expect(fleet.record).toMatchObject({ mode: 'restart', snapshot: expect.stringMatching(/^n3:/) });
+});
+
+test('a status advises no apply of a promotion that needs the upgrade which has crashed on another agent', async () => {
+  const world = worldOf('SSSAA', { systemd: false, version: OLD });
+  world.state = { ...world.state, brokenRelease: MINOR, breaksOnlyAgents: true };
+  await world.commit({ ...world.inventory, version: MINOR });
+  await world.run({ kind: 'apply' }, killedInRollback(0));
+  world.pause();
+  await world.commit(withRoles(world.inventory, { n1: 'agent', n5: 'server' }));
+  const [first] = (await world.status()).problems;
+  expect(first.message).toContain('cannot be applied yet. k3s keeps exiting on n4');
+  await followAdvice(world);
+  expect(machineOf(world.state, 'n5').server).toBe('runs');
 });

@@ -5,14 +5,13 @@ import { withRoles } from './history.js';
 import { findKnownFault, KNOWN_FAULTS } from './known-faults.js';
 import { followAdvice } from './operator.js';
 import { worldOf } from './sequences.js';
-import { killedInRollback } from './support.js';
 import type { World } from './world.js';
 import { exchangeAddresses, leaveForeignFiles } from './wrong-hosts.js';
 
 // Expected failures. Each test asserts the wrong outcome itself, because `test.fails` would also accept a broken set-up.
 // When one turns red because its fault is fixed, assert the right outcome, and move it to the tests of that subject.
 
-const [OLD, PATCH, MINOR] = ['34.7', '34.8', '35.3'].map((each) => `v1.${each}+k3s1`);
+const [OLD, PATCH] = ['34.7', '34.8'].map((each) => `v1.${each}+k3s1`);
 const APPLY = { kind: 'apply' } as const;
 
 const CAUSES: Record<keyof typeof KNOWN_FAULTS, () => Promise<World>> = {
@@ -26,15 +25,6 @@ const CAUSES: Record<keyof typeof KNOWN_FAULTS, () => Promise<World>> = {
   "the only advice for another recovery's files is to delete them, even from a read-only disk": async () => {
     const world = worldOf('SSSA');
     world.state = events.die(leaveForeignFiles(world.state, 'n4', false), 'n4', 'read-only disk');
-    return world;
-  },
-  'status advises an apply that an upgrade which has crashed on an agent blocks': async () => {
-    const world = worldOf('SSSAA', { systemd: false, version: OLD });
-    world.state = { ...world.state, brokenRelease: MINOR, breaksOnlyAgents: true };
-    await world.commit({ ...world.inventory, version: MINOR });
-    await world.run(APPLY, killedInRollback(0));
-    world.pause();
-    await world.commit(withRoles(world.inventory, { n1: 'agent', n5: 'server' }));
     return world;
   },
   'a half-finished rejoin advises an apply that a taken-out server blocks': async () => {

@@ -25,10 +25,6 @@ export const KNOWN_FAULTS = {
     violation: /^dead end.*stray-recovery/,
     isOn: ({ death, record, marker }) => death === 'read-only disk' && Boolean(record ?? marker),
   },
-  'status advises an apply that an upgrade which has crashed on an agent blocks': {
-    violation: /^bad advice: apply is refused in favour of read-log \(not-ready\)/,
-    isOn: ({ k3s, agent }, _, { brokenRelease }) => agent === 'loops' && k3s.installed === brokenRelease,
-  },
   'a half-finished rejoin advises an apply that a taken-out server blocks': {
     violation: /^bad advice: apply is refused in favour of uncordon \(taken-out\)/,
     isOn: ({ roleFile, data }, node) => roleFile === 'nobody' && data === null && node?.previouslyRemoved === true,

@@ -1,5 +1,6 @@
 import type { Situation } from '../../diagnosis/situation.js';
 import { checkHostEndStates } from '../../diagnosis/views/end-state.js';
+import { minorReleaseOf } from '../../fleet/k3s-version.js';
 import { withLocation } from '../../messages/problem.js';
 import { advise, inlineCommands, withCause } from '../../operations/advice.js';
 import { findCausingRefusal, noticeAsAdvice, type Refusal } from '../../operations/refusal.js';
@@ -10,6 +11,8 @@ import type { ClusterState } from '../../state/cluster-state.js';
 import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isNodeOperation } from '../../state/run-kind.js';
+import { serverVersions } from '../../state/upgrade/out-of-turn.js';
+import { findFailedNode } from '../../state/upgrade/progress.js';
 import { namesOf } from '../../text/lists.js';
 import type { PlanInput } from '../inputs/plan-inputs.js';
 import { unguardedServers } from '../plan.js';
@@ -157,6 +160,21 @@ function findCrashLoop({ facts, steps }: Scope, hosts: readonly string[]): Refus
   )[0];
 }
 
+/**
+ * The hosts that have to work for a change of the `involved` ones. An agent that is a minor release behind cannot become
+ * a server, so its promotion also needs the node at which that upgrade has stopped.
+ */
+function listNeededHosts(facts: Facts, involved: readonly string[]): readonly string[] {
+  const failed = findFailedNode(facts);
+  const newest = Math.max(...[...serverVersions(facts).values()].map((each) => minorReleaseOf(each) ?? 0));
+  const isBehind = ({ name, desiredRole, isMember, node }: HostFacts): boolean =>
+    involved.includes(name) &&
+    desiredRole === 'server' &&
+    !isMember &&
+    (minorReleaseOf(node?.version ?? '') ?? newest) < newest;
+  return failed !== undefined && facts.hosts.some(isBehind) ? [...involved, failed.name] : involved;
+}
+
 /** A refusal can name the situation itself, as that for a slow API does. */
 function findBlockingSituation({ facts, refusals }: Scope): Situation | null {
   const blocker = refusals.find(({ situation }) => situation !== undefined);
@@ -188,7 +206,8 @@ function findChangeSituation(input: PlanInput, scope: Scope, isLocked: boolean):
   if (input.isUncommitted) return explainUncommitted(change);
   const hasBegun = scope.facts.members.hasUnfinishedApply;
   if (hasBegun && isLocked) return explainInProgress(change);
-  const refusal = findRootRefusal(scope, change.involved) ?? findCrashLoop(scope, change.involved);
+  const refusal =
+    findRootRefusal(scope, change.involved) ?? findCrashLoop(scope, listNeededHosts(scope.facts, change.involved));
   if (refusal !== undefined) return explainRefused(change, scope, refusal);
   if (!hasBegun) return explainNotApplied(change, scope);
   // While a server's guards await a rollout, an apply records no commit. A finished change then looks interrupted.

@@ -117,9 +117,9 @@ export function restart(state: State, name: string, role: Role): State {
 }
 
 /** What an operator does on a server to undo its upgrade. */
-export function putBack(state: State, name: string, version: string): State {
+export function putBack(state: State, name: string, version: string, role: Role = 'server'): State {
   const { k3s } = machineOf(state, name);
-  return restart(withMachine(state, name, { k3s: { ...k3s, installed: version } }), name, 'server');
+  return restart(withMachine(state, name, { k3s: { ...k3s, installed: version } }), name, role);
 }
 
 /** k3s crashes in this role from now on, even if the host takes the role only later. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { describePurpose } from '../../src/report/summary/purpose.js';
-import { crashLoop, loseDatastore, powerOff, reconnect } from './events.js';
+import { crashLoop, loseDatastore, playbook as install, powerOff, reconnect } from './events.js';
 import { hasKubelet, machineOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';
 import { MaintainedFleet, NEW, playbook } from './maintenance.js';
@@ -455,4 +455,13 @@ test('a status advises no apply of a promotion that needs the upgrade which has 
   expect(first.message).toContain('cannot be applied yet. k3s keeps exiting on n4');
   await followAdvice(world);
   expect(machineOf(world.state, 'n5').server).toBe('runs');
+});
+
+test('the advice on a crash loop replaces a release that a playbook has installed', async () => {
+  const world = worldOf('SSSA-', { version: OLD });
+  await world.commit({ ...withRoles(world.inventory, { n5: 'agent' }), version: PATCH });
+  world.state = install({ ...world.state, brokenRelease: PATCH }, world.inventory, ['n5']);
+  await world.commit({ ...world.inventory, version: OLD });
+  await followAdvice(world);
+  expect(machineOf(world.state, 'n5')).toMatchObject({ agent: 'runs', k3s: { running: OLD } });
 });

@@ -33,7 +33,7 @@ import {
   Violation,
 } from './oracles.js';
 import { declaredFor } from './releases.js';
-import { followVersionAdvice } from './version-advice.js';
+import { followVersionAdvice, putReleaseBack } from './version-advice.js';
 import type { Command, World } from './world.js';
 import { DRILL, FOREIGN, holdsDrill } from './wrong-hosts.js';
 
@@ -160,6 +160,8 @@ class Operator {
     const run = await world.run(command);
     for (const name of run.failures.flatMap((each) => stepOf(each)?.host ?? []))
       if (machineOf(world.state, name).crashes) this.#change(`fix ${name}`, repair(world.state, name));
+    // The report of a failed upgrade has choices of its own.
+    if (run.plan.failedUpgrade === undefined) for (const { reason } of run.failures) putReleaseBack(world, reason);
     // A server's release has to work in both roles, so the operator corrects what has broken it on that agent.
     const { host, restored } = run.plan.failedUpgrade ?? {};
     if (restored && world.state.breaksOnlyAgents && world.inventory.servers.includes(host))

@@ -1,5 +1,14 @@
 import { type Inventory, putBack } from './events.js';
-import { hasBrokenRelease, isOperable, k3sOf, machineAt, machineOf, quiesce, withMachine } from './fleet.js';
+import {
+  hasBrokenRelease,
+  isOperable,
+  k3sOf,
+  machineAt,
+  machineOf,
+  quiesce,
+  type State,
+  withMachine,
+} from './fleet.js';
 import type { World } from './world.js';
 
 // An edit of the version has no structured remedy, so the operator reads the message.
@@ -8,18 +17,8 @@ import type { World } from './world.js';
 export async function followVersionAdvice(world: World, message: string, pullsFirst: () => boolean): Promise<boolean> {
   const { state, inventory } = world;
   if (inventory.version === undefined) return false;
-  const crashed = Object.keys(state.machines).filter((name) =>
-    (['server', 'agent'] as const).some(
-      (role) => machineOf(state, name)[role] === 'loops' && hasBrokenRelease(state, name, role),
-    ),
-  );
-  const mentioned = message.match(/n\d/g)?.map((host) => machineAt(state, host)) ?? [];
-  const byHand = crashed.find((name) => isOperable(state, name) && mentioned.includes(name));
-  if (byHand !== undefined && message.includes('#put-the-old-release-back-on-a-host')) {
-    world.story.push(`put the old release back on ${byHand}`);
-    world.state = quiesce(putBack(state, byHand, k3sOf(machineOf(state, byHand)).running));
-    return true;
-  }
+  if (putReleaseBack(world, message)) return true;
+  const crashed = listCrashed(state);
   // A server's release has to work in both roles, so the operator corrects what breaks it on agents.
   const changesRole = (name: string) =>
     inventory.servers.includes(name) || k3sOf(machineOf(state, name)).running === state.brokenRelease;
@@ -46,6 +45,33 @@ export async function followVersionAdvice(world: World, message: string, pullsFi
   const edited = readEdit(inventory, isAtFault ? message : message.replace(/If the new release is at fault.*/, ''));
   if (JSON.stringify(edited) === JSON.stringify(inventory)) return false;
   return pullsFirst() || world.commit(edited);
+}
+
+function listCrashed(state: State): string[] {
+  return Object.keys(state.machines).filter((name) =>
+    (['server', 'agent'] as const).some(
+      (role) => machineOf(state, name)[role] === 'loops' && hasBrokenRelease(state, name, role),
+    ),
+  );
+}
+
+/** Returns whether the message has advised that for a host whose release is at fault. */
+export function putReleaseBack(world: World, message: string): boolean {
+  const { state } = world;
+  const mentioned = message.match(/n\d/g)?.map((host) => machineAt(state, host)) ?? [];
+  const name = listCrashed(state).find((each) => isOperable(state, each) && mentioned.includes(each));
+  if (name === undefined || !message.includes('#put-the-old-release-back-on-a-host')) return false;
+  const role = machineOf(state, name).server === 'loops' ? 'server' : 'agent';
+  world.story.push(`put the old release back on ${name}`);
+  world.state = quiesce(putBack(state, name, findWorkingRelease(state, name), role));
+  return true;
+}
+
+/** A host without a Node has never worked. It gets the servers' release, or the patch before that if it is the one at fault. */
+function findWorkingRelease(state: State, name: string): string {
+  const server = Object.values(state.machines).find((each) => each.server === 'runs');
+  const { running } = k3sOf(state.nodes[name] === undefined && server ? server : machineOf(state, name));
+  return running === state.brokenRelease ? running.replace(/\d+(?=\+)/, (patch) => String(Number(patch) - 1)) : running;
 }
 
 function readEdit(inventory: Inventory, text: string): Inventory {

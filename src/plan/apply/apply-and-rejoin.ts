@@ -14,7 +14,7 @@ import { planSuperseded } from '../recovery/old-servers.js';
 import { planRepairInOutage, planRepairOfFailedNode } from '../restart/maintenance/repair.js';
 import { checkRejoinAfterUpgrade } from '../restart/maintenance/unfinished.js';
 import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
-import { hostBlocker } from '../rules/host-blockers.js';
+import { accessBlocker, hostBlocker } from '../rules/host-blockers.js';
 import { planFencesBeforeInstallation } from './fence-before-installation.js';
 import { planFileUpdates } from './file-updates.js';
 import { planHost } from './host-steps.js';
@@ -133,7 +133,10 @@ function planHosts(
   // A host without k3s can only leave etcd or the cluster.
   const canChange = (host: HostFacts): boolean =>
     host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval;
-  const unblocked = hosts.filter((host) => !blockers.has(host.name) && canChange(host));
+  // Another host may have a fault, such as a read-only disk, that would fail its file updates, so it is passed over.
+  const isBlocked = (host: HostFacts): boolean =>
+    isTargeted(host) ? blockers.has(host.name) : accessBlocker(facts, host) !== null;
+  const unblocked = hosts.filter((host) => !isBlocked(host) && canChange(host));
 
   const files = planAllFileUpdates(facts, unblocked, targeted);
   if (files.length > 0) return { steps: files, refused: [...blockers.values()] };

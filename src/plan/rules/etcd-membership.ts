@@ -14,10 +14,11 @@ import { findAbsence, isGivenUp } from '../../state/lost-hosts/absence.js';
 import { isDeadVoter, listPendingReplacements } from '../../state/lost-hosts/dead-voters.js';
 import { valueOr } from '../../state/observed/known.js';
 import { rolloutScope } from '../../state/restart/rollout.js';
+import { rejoinTarget } from '../../state/run-kind.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { checkServerPeer } from '../role-change/config-peers.js';
 import { requireNoServerOut, requireNotTakenOut } from './drain.js';
-import { disruptionBlocker, hostBlocker } from './host-blockers.js';
+import { accessBlocker, disruptionBlocker, hostBlocker } from './host-blockers.js';
 
 // The rules that keep etcd available during membership changes. They are checked immediately before each change, in the
 // order of `SAFETY_RULES`, and the first refusal is reported. A run waits for a `retryable` refusal to end.
@@ -219,7 +220,11 @@ const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
     findAbsence(facts, other)?.reason !== 'taken-out' &&
     (other.current === null || other.isProvisioned) &&
     !(other.member === 'voter' && other.hasEtcdDatastore);
-  const others = facts.joinUrls.joiningThrough(host).filter(needsJoinUrl);
+  // A rejoin cannot rewrite the URL on a host with a fault such as a read-only disk. That URL works again once the
+  // server has rejoined, so the rejoin does not wait for the host's repair.
+  const isPassedOver = (other: HostFacts): boolean =>
+    rejoinTarget(facts.state.intent) === host.name && accessBlocker(facts, other) !== null;
+  const others = facts.joinUrls.joiningThrough(host).filter((other) => needsJoinUrl(other) && !isPassedOver(other));
   if (others.length === 0) return null;
   const message = `${host.name} cannot leave etcd because the join URL of ${listOf(others)} points to it. ${adviseOnJoinUrls(others)}`;
   return refuse('joins-leaving', host, message, MANUAL);

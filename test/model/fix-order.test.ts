@@ -42,3 +42,24 @@ test('a recovery that meets a node which is taken out is ended before the uncord
     remedy: { actions: [{ kind: 'recover', abandon: true }, { kind: 'status' }] },
   });
 });
+
+test('a half-finished rejoin advises the uncordon that the next apply needs', async () => {
+  const world = worldOf('SSSSSAA');
+  await world.run({ kind: 'drain', host: 'n3' });
+  world.state = events.loseDatastore(events.wipe(world.state, 'n2'), 'n3');
+  await world.commit(withRoles(world.inventory, { n2: 'nobody', n5: 'agent', n6: 'server', n7: 'server' }));
+  const { plan } = await world.run({ kind: 'rejoin', host: 'n3' });
+  expect(plan.refusals).toMatchObject([
+    { code: 'unhealthy-voter', remedy: { actions: [{ kind: 'uncordon', host: 'n3' }] } },
+  ]);
+  await followAdvice(world);
+});
+
+test('a half-finished rejoin advises an apply that nothing blocks', async () => {
+  const world = worldOf('SSSSSA');
+  world.state = events.loseDatastore(events.wipe(world.state, 'n2'), 'n3');
+  await world.commit(withRoles(world.inventory, { n2: 'nobody', n6: 'server' }));
+  const { plan } = await world.run({ kind: 'rejoin', host: 'n3' });
+  expect(plan.refusals).toMatchObject([{ code: 'unhealthy-voter', remedy: { actions: [{ kind: 'apply' }] } }]);
+  await followAdvice(world);
+});

@@ -10,7 +10,7 @@ import { Scope } from '../../preflight/scope.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isNodeOperation } from '../../state/run-kind.js';
+import { isNodeOperation, rejoinTarget } from '../../state/run-kind.js';
 import { serverVersions } from '../../state/upgrade/out-of-turn.js';
 import { findFailedNode } from '../../state/upgrade/progress.js';
 import { namesOf } from '../../text/lists.js';
@@ -87,20 +87,32 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly end: C
 }
 
 /**
- * A restart, an upgrade, a drain or an uncordon may be refused with the advice to run an apply first. If that apply
- * would be refused too, the advice is replaced with the fix of the apply's refusal.
+ * A restart, an upgrade, a drain, an uncordon or a rejoin may be refused with the advice to run an apply first. If that
+ * apply would be refused too, the advice is replaced with the fix of the apply's refusal.
  */
 export function withFixesOfRefusedApply(state: ClusterState, refusals: readonly Refusal[]): readonly Refusal[] {
-  const advisesApply = ({ code, remedy }: Refusal): boolean =>
-    (code === 'pending-change' || code === 'adoption') && remedy?.actions[0]?.kind === 'apply';
-  if (!isNodeOperation(state.intent) || !state.observed.isLive || !refusals.some(advisesApply)) return refusals;
+  const advisesApply = (refusal: Refusal): boolean => findHostsLeftToApply(state, refusal) !== null;
+  if (!state.observed.isLive || !refusals.some(advisesApply)) return refusals;
   const { scope } = forecast(asPlainApply(state));
   return refusals.map((refusal) => {
-    const refusalOfApply = advisesApply(refusal) ? findRootRefusal(scope, refusal.hosts) : undefined;
+    const hosts = findHostsLeftToApply(state, refusal);
+    const refusalOfApply = hosts === null ? undefined : findRootRefusal(scope, hosts);
     if (refusalOfApply === undefined) return refusal;
     const cause = refusal.advice?.cause ?? refusal.message;
     return { ...refusal, ...inlineCommands(withCause(cause, noticeAsAdvice(refusalOfApply))) };
   });
+}
+
+/** The hosts that the advised apply has to change before this run can continue; null if it awaits no such apply. */
+function findHostsLeftToApply({ intent }: ClusterState, refusal: Refusal): readonly string[] | null {
+  const { code, hosts, causedBy, remedy } = refusal;
+  const action = remedy?.actions[0];
+  if (action?.kind !== 'apply') return null;
+  if (isNodeOperation(intent)) return code === 'pending-change' || code === 'adoption' ? hosts : null;
+  // An option may lift the very refusal that a plain apply would meet, so the forecast says nothing about such advice.
+  if (action.forceUnreachable || action.rollout) return null;
+  // A rejoin changes only its own server, so it leaves another server that is in its way to an apply.
+  return rejoinTarget(intent) !== null && causedBy !== undefined ? [causedBy] : null;
 }
 
 /** The refusal that keeps an apply from changing these hosts: their own, or that of a host which they wait for. */

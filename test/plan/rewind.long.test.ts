@@ -7,6 +7,7 @@ import { type State, servedBy } from '../model/fleet.js';
 import { withVersions } from '../model/maintenance.js';
 import { DEAD, killedAt, recoverModel, THREE, withMachines } from '../model/recover.js';
 import { fleetOf } from '../model/run.js';
+import { worldOf } from '../model/sequences.js';
 
 const WORKING = fleetOf(THREE);
 const REWIND = { snapshot: 'nightly', rewinds: true };
@@ -42,6 +43,23 @@ test.each([
   const { plan, log } = await rewind(start, scenario);
   expect(plan.refusals).toMatchObject([{ code, message: expect.stringMatching(message) }]);
   expect(log).toEqual([]);
+});
+
+function rewindWithSlowProbe(machine: string, lasts: number) {
+  const world = worldOf('SSSA');
+  world.saveSnapshot('nightly');
+  world.slow = { machine, lasts };
+  return world.run({ kind: 'recover', host: 'n2', snapshot: 'nightly', allowRollback: true });
+}
+
+test.each(['n1', 'n2'])('nothing is stopped while the readiness probe of %s keeps timing out', async (name) => {
+  const { plan, effects } = await rewindWithSlowProbe(name, Infinity);
+  expect(plan.refusals).toMatchObject([{ code: 'unknown-state', hosts: [name] }]);
+  expect(effects).toEqual([]);
+});
+
+test('a readiness probe that times out only briefly is waited for', async () => {
+  expect((await rewindWithSlowProbe('n1', 5000)).succeeded).toBe(true);
 });
 
 test('a role change that is not applied comes first', async () => {

@@ -33,6 +33,7 @@ export function isAboutToRewind({ members, state }: Facts): boolean {
 export const checkRewind: ResetCheck = (facts, survivor, request) => {
   if (!isAboutToRewind(facts)) return [];
   const checks = [
+    checkReadinessKnown,
     checkCommit,
     checkLists,
     checkOutsideCluster,
@@ -43,6 +44,12 @@ export const checkRewind: ResetCheck = (facts, survivor, request) => {
   ];
   return checks.map((check) => check(facts, survivor, request)).find((refusals) => refusals.length > 0) ?? [];
 };
+
+/**
+ * A server whose readiness probe keeps timing out would not count as healthy after the restore either. The servers that
+ * have yet to rejoin would then stay stopped.
+ */
+const checkReadinessKnown: ResetCheck = (facts) => findClusterBlockers(facts, 'readiness');
 
 /** The run's commit decides which servers rejoin, and is recorded as the last applied one afterwards. */
 const checkCommit: ResetCheck = (facts) => findClusterBlockers(facts, 'commit');

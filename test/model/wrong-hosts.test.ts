@@ -420,6 +420,21 @@ test('on a mesh, exchanged addresses do not pass for the move that an edit asks 
   expect(voters(world)).toEqual(['n1', 'n3', 'n4']);
 });
 
+test.each(['n1', 'n3'])('on a mesh, exchanged servers keep a rewind from %s from stopping any', async (host) => {
+  const world = worldOf('SSSA', { mesh: true });
+  world.saveSnapshot('nightly');
+  world.state = wrong.exchangeAddresses(world.state, 'n1', 'n2');
+  await world.run(APPLY);
+  const rewind = { kind: 'recover', host, snapshot: 'nightly', allowRollback: true } as const;
+  for (const forceUnreachable of [false, true]) {
+    const { plan, effects } = await world.run({ ...rewind, forceUnreachable });
+    expect(plan.refusals[0]).toMatchObject({ code: 'unknown-node', hosts: ['n1', 'n2'] });
+    expect(effects).toEqual([]);
+  }
+  await followAdvice(world);
+  expect((await world.run(rewind)).succeeded).toBe(true);
+});
+
 test('before adoption, a hung server is inspected before any other is started', async () => {
   const world = worldOf('SSSA', { systemd: false, adopted: false });
   for (const name of ['n1', 'n2']) world.state = quiesce(events.loseDatastore(world.state, name));

@@ -14,7 +14,16 @@ export function mayActOnNode(sources: NameSources, entry: DesiredHost, node: str
   const works = sources.servicesOf(entry)?.[role].state === 'running' && sources.isReady(node);
   const declaresServer = role === 'server';
   const changesRole = declaresServer !== sources.isMember(node);
+  if (declaresServer && isRewind(sources)) return true;
   return entry.leaving || changesRole || !works || mayRestartInRollout(sources, entry) || isSelected(sources, entry);
+}
+
+/**
+ * A rewind stops every server, and a stopped server needs more proof of its name. If that proof were first asked for
+ * after the stop, a server that lacks it could not rejoin.
+ */
+function isRewind({ state: { intent } }: NameSources): boolean {
+  return intent.recovery?.rewinds === true && !intent.recovery.abandons;
 }
 
 /** The operator has asked for a rollout, or the host has a change that the run activates with a restart. */

@@ -75,6 +75,20 @@ describe.each([
     expect(defectsOf(world.state, { servers: ['n1', 'n2', 'n3'], agents: ['n4', 'n5'] })).toEqual([]);
   });
 
+  test.each(['n3', 'n4'])(
+    "the advice leads on if another recovery's files are on the read-only disk of %s",
+    async (name) => {
+      const world = worldOf('SSSAA', { systemd });
+      world.state = quiesce(events.die(wrong.leaveForeignFiles(world.state, name, false), name, 'read-only disk'));
+      expect((await world.run(APPLY)).plan.refusals).toMatchObject([
+        { code: 'stray-recovery', message: expect.stringContaining('rm -f recovered') },
+        { code: 'stray-recovery', message: expect.stringMatching(/cannot be changed.* are obsolete.* power it off/) },
+      ]);
+      await followAdvice(world);
+      expect(world.story).toContain(`power-off ${name}`);
+    },
+  );
+
   test('promoting the machine of a drill does not replace the cluster', async () => {
     const world = worldOf('SSSAA', { systemd });
     world.state = wrong.restoreDrill(world.state, 'n4', world.inventory, true);

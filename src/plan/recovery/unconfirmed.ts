@@ -1,4 +1,9 @@
 import { removeRecoveryFiles } from '../../diagnosis/advice/host-commands.js';
+import { powerOff } from '../../diagnosis/advice/manual-actions.js';
+import { findingToNotice } from '../../diagnosis/finding.js';
+import { obstacle } from '../../diagnosis/host/access.js';
+import { addAlternative } from '../../diagnosis/lost-hosts/beyond-repair.js';
+import { adviseInWords } from '../../operations/advice.js';
 import type { RecoveryRecord } from '../../operations/host-files.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
@@ -21,6 +26,10 @@ export function checkUnconfirmedRecoveries(facts: Facts): readonly Refusal[] {
   const withFiles = facts.hosts.filter(({ name }) =>
     unconfirmed.some(({ holder, record }) => holder === name && record.id === newest.id),
   );
+  return [refuseFiles(facts, withFiles, newest), ...withFiles.flatMap((host) => checkRemovable(facts, host))];
+}
+
+function refuseFiles(facts: Facts, withFiles: readonly HostFacts[], newest: RecoveryRecord): Refusal {
   const refusal = { code: 'stray-recovery', hosts: namesOf(withFiles) } as const;
   const cause = describeCause(facts, withFiles, newest);
   const ifDrill = adviseIfDrill(withFiles, newest.host);
@@ -30,14 +39,31 @@ export function checkUnconfirmedRecoveries(facts: Facts): readonly Refusal[] {
   if (unseenServers.length > 0 && withDatastore === undefined) {
     const message = `${cause} First bring back ${listOf(unseenServers)}, which may hold the recovered cluster. ${ifDrill.text}`;
     const actions = [...unseenServers.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
-    return [{ ...refusal, message, remedy: { actions, fallback: ifDrill.actions } }];
+    return { ...refusal, message, remedy: { actions, fallback: ifDrill.actions } };
   }
 
   const ifReal = adviseIfReal(facts, withDatastore, newest.host);
-  if (ifReal === null)
-    return [{ ...refusal, message: `${cause} ${ifDrill.text}`, remedy: { actions: ifDrill.actions } }];
+  if (ifReal === null) return { ...refusal, message: `${cause} ${ifDrill.text}`, remedy: { actions: ifDrill.actions } };
   const message = `${cause} ${ifDrill.text} ${ifReal.text}`;
-  return [{ ...refusal, message, remedy: { actions: ifDrill.actions, fallback: ifReal.actions } }];
+  return { ...refusal, message, remedy: { actions: ifDrill.actions, fallback: ifReal.actions } };
+}
+
+/**
+ * On a host that cannot be changed, such as one with a read-only disk, deleting the files may fail. They block every
+ * run for as long as the host answers, so the operator has to repair it or power it off.
+ */
+function checkRemovable(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const { name, current } = host;
+  const found = obstacle(facts, host);
+  // Deleting the files needs no Docker engine.
+  if (found === null || current?.engine !== undefined) return [];
+  // A healthy voter may be needed for quorum. With a name conflict, the machine that answers may be another one.
+  const mustKeepRunning = host.isHealthyVoter || facts.nodeMapping.conflicts.has(name);
+  // The files may be the only sign of a real recovery, and a host that is off no longer shows them.
+  const text = `Only if the files of the recovery are obsolete but cannot be deleted, and ${name} is beyond repair, power it off and run this again.`;
+  const giveUp = adviseInWords(text, { kind: 'manual' }, powerOff(host), STATUS);
+  const fix = mustKeepRunning ? found.fix : addAlternative(found.fix, giveUp);
+  return [findingToNotice('stray-recovery', { ...found, fix, hosts: [name] })];
 }
 
 /** The advice for one of the two cases. */

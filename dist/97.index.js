@@ -16809,7 +16809,16 @@ const noToken = (_facts, { name, runningRole, current }) => {
 var installation = __webpack_require__(32014);
 // EXTERNAL MODULE: ./lib/diagnosis/host/role.js
 var role = __webpack_require__(98258);
+// EXTERNAL MODULE: ./lib/fleet/upgrade/upgrade-path.js
+var upgrade_path = __webpack_require__(87199);
+// EXTERNAL MODULE: ./lib/messages/manual.js
+var manual = __webpack_require__(16812);
+// EXTERNAL MODULE: ./lib/state/upgrade/progress.js
+var progress = __webpack_require__(27611);
 ;// CONCATENATED MODULE: ./lib/diagnosis/host/service.js
+
+
+
 
 
 
@@ -16829,15 +16838,20 @@ const stopped = (_facts, host) => {
     const cause = isHeld ? `The guards keep k3s from starting on ${name}.` : `k3s is stopped on ${name}.`;
     return (0,finding/* finding */.gk)(cause, 'To start it, run:', (0,host_commands/* startService */.iL)(host, role));
 };
-const crashLooping = (_facts, host) => {
+const crashLooping = (facts, host) => {
     const { name } = host;
     if (!host.keepsExiting)
         return null;
     const ifDamaged = mayRejoin(host)
         ? `. If the log shows a damaged datastore, run ${(0,remedy/* quoteCommands */.PH)((0,remedy/* rejoin */.AH)(name))}. To read the log`
         : '';
-    return referToLog(host, `k3s keeps exiting on ${name}.`, `Fix the error in its log${ifDamaged}:`);
+    return referToLog(host, `k3s keeps exiting on ${name}.`, `${suggestBadRelease(facts, host)}Fix the error in its log${ifDamaged}:`);
 };
+function suggestBadRelease(facts, host) {
+    if (host.host.k3sVersion === null || (0,progress/* listTriedReleases */.JG)(facts, host).length > 0)
+        return '';
+    return `If that began with a new k3s release, put one back that works: see ${(0,manual/* manualLink */.RV)(upgrade_path/* PUT_BACK_GUIDE */.pz)}. `;
+}
 const starting = (_facts, host) => {
     const { name, role, nodeName } = host.host;
     if (host.service(role)?.state !== 'starting')
@@ -34069,6 +34083,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
 var end_state = __webpack_require__(32653);
+// EXTERNAL MODULE: ./lib/fleet/k3s-version.js
+var k3s_version = __webpack_require__(50278);
 // EXTERNAL MODULE: ./lib/messages/problem.js
 var problem = __webpack_require__(14215);
 // EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
@@ -34083,6 +34099,10 @@ var scope = __webpack_require__(94080);
 var state_facts = __webpack_require__(51077);
 // EXTERNAL MODULE: ./lib/state/run-kind.js
 var run_kind = __webpack_require__(35855);
+// EXTERNAL MODULE: ./lib/state/upgrade/out-of-turn.js
+var out_of_turn = __webpack_require__(68384);
+// EXTERNAL MODULE: ./lib/state/upgrade/progress.js
+var progress = __webpack_require__(27611);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
@@ -34208,6 +34228,9 @@ function describeRemaining(declared, scope) {
 
 
 
+
+
+
 function asPlainApply({ desired, observed, intent }) {
     const { maintenance: _, ...withoutMaintenance } = intent;
     const options = { allowRollback: false, forceUnreachable: false, skipGuards: false, skipsRollout: true };
@@ -34234,17 +34257,29 @@ function forecast(state) {
     return { scope: new scope/* Scope */.HG(state, { steps: taken, refusals }), end };
 }
 function withFixesOfRefusedApply(state, refusals) {
-    const advisesApply = ({ code, remedy }) => (code === 'pending-change' || code === 'adoption') && remedy?.actions[0]?.kind === 'apply';
-    if (!(0,run_kind/* isNodeOperation */.os)(state.intent) || !state.observed.isLive || !refusals.some(advisesApply))
+    const advisesApply = (refusal) => findHostsLeftToApply(state, refusal) !== null;
+    if (!state.observed.isLive || !refusals.some(advisesApply))
         return refusals;
     const { scope } = forecast(asPlainApply(state));
     return refusals.map((refusal) => {
-        const refusalOfApply = advisesApply(refusal) ? findRootRefusal(scope, refusal.hosts) : undefined;
+        const hosts = findHostsLeftToApply(state, refusal);
+        const refusalOfApply = hosts === null ? undefined : findRootRefusal(scope, hosts);
         if (refusalOfApply === undefined)
             return refusal;
         const cause = refusal.advice?.cause ?? refusal.message;
         return { ...refusal, ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, (0,operations_refusal/* noticeAsAdvice */.tg)(refusalOfApply))) };
     });
+}
+function findHostsLeftToApply({ intent }, refusal) {
+    const { code, hosts, causedBy, remedy } = refusal;
+    const action = remedy?.actions[0];
+    if (action?.kind !== 'apply')
+        return null;
+    if ((0,run_kind/* isNodeOperation */.os)(intent))
+        return code === 'pending-change' || code === 'adoption' ? hosts : null;
+    if (action.forceUnreachable || action.rollout)
+        return null;
+    return (0,run_kind/* rejoinTarget */.zt)(intent) !== null && causedBy !== undefined ? [causedBy] : null;
 }
 function findRootRefusal({ steps, refusals }, hosts) {
     const own = refusals.filter((refusal) => refusal.hosts.some((name) => hosts.includes(name)));
@@ -34287,6 +34322,15 @@ function findCrashLoop({ facts, steps }, hosts) {
     const crashing = facts.hosts.filter((host) => hosts.includes(host.name) && host.keepsExiting);
     return (0,end_state/* checkHostEndStates */.am)(facts, crashing.filter((host) => !hasRepair(host, steps)))[0];
 }
+function listNeededHosts(facts, involved) {
+    const failed = (0,progress/* findFailedNode */.zu)(facts);
+    const newest = Math.max(...[...(0,out_of_turn/* serverVersions */.H)(facts).values()].map((each) => (0,k3s_version/* minorReleaseOf */.oG)(each) ?? 0));
+    const isBehind = ({ name, desiredRole, isMember, node }) => involved.includes(name) &&
+        desiredRole === 'server' &&
+        !isMember &&
+        ((0,k3s_version/* minorReleaseOf */.oG)(node?.version ?? '') ?? newest) < newest;
+    return failed !== undefined && facts.hosts.some(isBehind) ? [...involved, failed.name] : involved;
+}
 function findBlockingSituation({ facts, refusals }) {
     const blocker = refusals.find(({ situation }) => situation !== undefined);
     if (blocker?.situation === undefined)
@@ -34321,7 +34365,7 @@ function findChangeSituation(input, scope, isLocked) {
     const hasBegun = scope.facts.members.hasUnfinishedApply;
     if (hasBegun && isLocked)
         return explainInProgress(change);
-    const refusal = findRootRefusal(scope, change.involved) ?? findCrashLoop(scope, change.involved);
+    const refusal = findRootRefusal(scope, change.involved) ?? findCrashLoop(scope, listNeededHosts(scope.facts, change.involved));
     if (refusal !== undefined)
         return explainRefused(change, scope, refusal);
     if (!hasBegun)
@@ -34711,7 +34755,8 @@ function planHosts(facts, contacted, isTargeted = (_) => true) {
             blockers.set(host.name, blocker);
     }
     const canChange = (host) => host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval;
-    const unblocked = hosts.filter((host) => !blockers.has(host.name) && canChange(host));
+    const isBlocked = (host) => isTargeted(host) ? blockers.has(host.name) : (0,host_blockers/* accessBlocker */.fo)(facts, host) !== null;
+    const unblocked = hosts.filter((host) => !isBlocked(host) && canChange(host));
     const files = planAllFileUpdates(facts, unblocked, targeted);
     if (files.length > 0)
         return { steps: files, refused: [...blockers.values()] };
@@ -37300,7 +37345,20 @@ var voters = __webpack_require__(41165);
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/text/time.js
 var time = __webpack_require__(61042);
+// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
+var manual_actions = __webpack_require__(38044);
+// EXTERNAL MODULE: ./lib/diagnosis/finding.js
+var finding = __webpack_require__(988);
+// EXTERNAL MODULE: ./lib/diagnosis/host/access.js
+var access = __webpack_require__(112);
+// EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/beyond-repair.js
+var beyond_repair = __webpack_require__(95621);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/unconfirmed.js
+
+
+
+
+
 
 
 
@@ -37312,6 +37370,9 @@ function checkUnconfirmedRecoveries(facts) {
     if (newest === undefined)
         return [];
     const withFiles = facts.hosts.filter(({ name }) => unconfirmed.some(({ holder, record }) => holder === name && record.id === newest.id));
+    return [refuseFiles(facts, withFiles, newest), ...withFiles.flatMap((host) => checkRemovable(facts, host))];
+}
+function refuseFiles(facts, withFiles, newest) {
     const refusal = { code: 'stray-recovery', hosts: (0,lists/* namesOf */.eZ)(withFiles) };
     const cause = describeCause(facts, withFiles, newest);
     const ifDrill = adviseIfDrill(withFiles, newest.host);
@@ -37320,13 +37381,24 @@ function checkUnconfirmedRecoveries(facts) {
     if (unseenServers.length > 0 && withDatastore === undefined) {
         const message = `${cause} First bring back ${(0,lists/* listOf */.c3)(unseenServers)}, which may hold the recovered cluster. ${ifDrill.text}`;
         const actions = [...unseenServers.map(({ name }) => ({ kind: 'reconnect', host: name })), remedy/* STATUS */.XQ];
-        return [{ ...refusal, message, remedy: { actions, fallback: ifDrill.actions } }];
+        return { ...refusal, message, remedy: { actions, fallback: ifDrill.actions } };
     }
     const ifReal = adviseIfReal(facts, withDatastore, newest.host);
     if (ifReal === null)
-        return [{ ...refusal, message: `${cause} ${ifDrill.text}`, remedy: { actions: ifDrill.actions } }];
+        return { ...refusal, message: `${cause} ${ifDrill.text}`, remedy: { actions: ifDrill.actions } };
     const message = `${cause} ${ifDrill.text} ${ifReal.text}`;
-    return [{ ...refusal, message, remedy: { actions: ifDrill.actions, fallback: ifReal.actions } }];
+    return { ...refusal, message, remedy: { actions: ifDrill.actions, fallback: ifReal.actions } };
+}
+function checkRemovable(facts, host) {
+    const { name, current } = host;
+    const found = (0,access/* obstacle */.ET)(facts, host);
+    if (found === null || current?.engine !== undefined)
+        return [];
+    const mustKeepRunning = host.isHealthyVoter || facts.nodeMapping.conflicts.has(name);
+    const text = `Only if the files of the recovery are obsolete but cannot be deleted, and ${name} is beyond repair, power it off and run this again.`;
+    const giveUp = (0,advice/* adviseInWords */.Xs)(text, { kind: 'manual' }, (0,manual_actions/* powerOff */.DI)(host), remedy/* STATUS */.XQ);
+    const fix = mustKeepRunning ? found.fix : (0,beyond_repair/* addAlternative */.$)(found.fix, giveUp);
+    return [(0,finding/* findingToNotice */.jO)('stray-recovery', { ...found, fix, hosts: [name] })];
 }
 function describeCause(facts, withFiles, { id, host: survivor }) {
     const hasStoppedServer = facts.hosts.some((host) => host.hasEtcdDatastore && host.runningRole === null);
@@ -38165,6 +38237,7 @@ const checkRewind = (facts, survivor, request) => {
     if (!isAboutToRewind(facts))
         return [];
     const checks = [
+        checkReadinessKnown,
         checkCommit,
         checkLists,
         checkOutsideCluster,
@@ -38175,6 +38248,7 @@ const checkRewind = (facts, survivor, request) => {
     ];
     return checks.map((check) => check(facts, survivor, request)).find((refusals) => refusals.length > 0) ?? [];
 };
+const checkReadinessKnown = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_2__/* .findClusterBlockers */ .X)(facts, 'readiness');
 const checkCommit = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_2__/* .findClusterBlockers */ .X)(facts, 'commit');
 const checkLists = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_2__/* .findClusterBlockers */ .X)(facts, 'lists');
 const checkOutsideCluster = ({ state: { intent } }) => {
@@ -40771,6 +40845,8 @@ var dead_voters = __webpack_require__(55988);
 var known = __webpack_require__(88313);
 // EXTERNAL MODULE: ./lib/state/restart/rollout.js
 var rollout = __webpack_require__(17916);
+// EXTERNAL MODULE: ./lib/state/run-kind.js
+var run_kind = __webpack_require__(35855);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/plan/role-change/config-peers.js
@@ -40780,6 +40856,7 @@ var drain = __webpack_require__(59089);
 // EXTERNAL MODULE: ./lib/plan/rules/host-blockers.js
 var host_blockers = __webpack_require__(60217);
 ;// CONCATENATED MODULE: ./lib/plan/rules/etcd-membership.js
+
 
 
 
@@ -40946,7 +41023,8 @@ const requireNoDependentJoinUrls = (facts, host) => {
         (0,absence/* findAbsence */.vl)(facts, other)?.reason !== 'taken-out' &&
         (other.current === null || other.isProvisioned) &&
         !(other.member === 'voter' && other.hasEtcdDatastore);
-    const others = facts.joinUrls.joiningThrough(host).filter(needsJoinUrl);
+    const isPassedOver = (other) => (0,run_kind/* rejoinTarget */.zt)(facts.state.intent) === host.name && (0,host_blockers/* accessBlocker */.fo)(facts, other) !== null;
+    const others = facts.joinUrls.joiningThrough(host).filter((other) => needsJoinUrl(other) && !isPassedOver(other));
     if (others.length === 0)
         return null;
     const message = `${host.name} cannot leave etcd because the join URL of ${(0,lists/* listOf */.c3)(others)} points to it. ${adviseOnJoinUrls(others)}`;
@@ -52306,7 +52384,12 @@ function mayActOnNode(sources, entry, node) {
     const works = sources.servicesOf(entry)?.[role].state === 'running' && sources.isReady(node);
     const declaresServer = role === 'server';
     const changesRole = declaresServer !== sources.isMember(node);
+    if (declaresServer && isRewind(sources))
+        return true;
     return entry.leaving || changesRole || !works || mayRestartInRollout(sources, entry) || isSelected(sources, entry);
+}
+function isRewind({ state: { intent } }) {
+    return intent.recovery?.rewinds === true && !intent.recovery.abandons;
 }
 function mayRestartInRollout(sources, entry) {
     const { state } = sources;

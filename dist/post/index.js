@@ -41719,7 +41719,12 @@ function mayActOnNode(sources, entry, node) {
     const works = sources.servicesOf(entry)?.[role].state === 'running' && sources.isReady(node);
     const declaresServer = role === 'server';
     const changesRole = declaresServer !== sources.isMember(node);
+    if (declaresServer && isRewind(sources))
+        return true;
     return entry.leaving || changesRole || !works || mayRestartInRollout(sources, entry) || isSelected(sources, entry);
+}
+function isRewind({ state: { intent } }) {
+    return intent.recovery?.rewinds === true && !intent.recovery.abandons;
 }
 function mayRestartInRollout(sources, entry) {
     const { state } = sources;

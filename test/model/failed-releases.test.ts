@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { describePurpose } from '../../src/report/summary/purpose.js';
-import { crashLoop, loseDatastore, playbook as install, powerOff, reconnect } from './events.js';
+import { crashLoop, playbook as install, loseDatastore, powerOff, reconnect } from './events.js';
 import { hasKubelet, machineOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';
 import { MaintainedFleet, NEW, playbook } from './maintenance.js';

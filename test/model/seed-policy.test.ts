@@ -5,7 +5,7 @@ import { LAST_FIXED_SEED, SeedPolicy } from './seed-policy.js';
 
 const NEW = LAST_FIXED_SEED + 1;
 const policyFor = (first, length) => new SeedPolicy(Array.from({ length }, (_, index) => first + index));
-const failureOf = (kind, knownFault?) => ({ violation: new Violation(kind, ''), story: [], knownFault });
+const failureOf = (kind) => ({ violation: new Violation(kind, ''), story: [] });
 
 test.each([
   'harm',
@@ -16,9 +16,8 @@ test.each([
   'unannounced step',
   'unreported change',
   'false report',
-])('one %s fails a run of any length, even beside a known fault', (kind) => {
+])('one %s fails a run of any length', (kind) => {
   expect(policyFor(NEW, 5000).excuse(NEW, failureOf(kind))).toBeNull();
-  expect(policyFor(NEW, 5000).excuse(NEW, failureOf(kind, 'a fault'))).toBeNull();
 });
 
 test.each([
@@ -32,10 +31,9 @@ test.each([
   expect(kinds.findIndex((kind) => policy.excuse(NEW, failureOf(kind)) === null)).toBe(tolerated);
 });
 
-test('a fixed seed may end only in a known fault, and adds nothing to the limit for new seeds', () => {
+test('a fixed seed may not fail, and adds nothing to the limit for new seeds', () => {
   expect(policyFor(1, 5000).excuse(LAST_FIXED_SEED, failureOf('dead end'))).toBeNull();
   expect(policyFor(1, NEW).excuse(NEW, failureOf('dead end'))).toBeNull();
-  expect(policyFor(1, 1).excuse(1, failureOf('dead end', 'a fault'))).toBe('expected failure: a fault');
 });
 
 test('the fixed seeds are those of npm run model', () => {

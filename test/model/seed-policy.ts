@@ -18,9 +18,8 @@ export class SeedPolicy {
   }
 
   /** Counts the failure, and returns why the run may still pass; null if it must fail. */
-  excuse(seed: number, { violation, knownFault }: Failure): string | null {
+  excuse(seed: number, { violation }: Failure): string | null {
     if (violation.kind !== 'dead end' && violation.kind !== 'bad advice') return null;
-    if (knownFault !== undefined) return `expected failure: ${knownFault}`;
     if (seed <= LAST_FIXED_SEED) return null;
     this.#count += 1;
     return this.#count > this.#limit ? null : `tolerated, as ${this.#count} of at most ${this.#limit}`;

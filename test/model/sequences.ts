@@ -17,7 +17,6 @@ import {
   withTlsSan,
 } from './fleet.js';
 import { type Roles, withLost, withRoles } from './history.js';
-import { findKnownFault } from './known-faults.js';
 import { withVersions } from './maintenance.js';
 import { followAdvice } from './operator.js';
 import { hasData, serverDefect, Violation } from './oracles.js';
@@ -557,8 +556,6 @@ async function playEvent(world: World, event: Sequence['events'][number]): Promi
 export interface Failure {
   readonly violation: Violation;
   readonly story: readonly string[];
-  /** The name of the known fault that explains the violation. */
-  readonly knownFault: string | undefined;
 }
 
 async function play({ roles, events: list, ...options }: Sequence): Promise<Failure | null> {
@@ -598,8 +595,7 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
     }
     return null;
   } catch (error) {
-    if (error instanceof Violation)
-      return { violation: error, story: world.story, knownFault: findKnownFault(error, world.state) };
+    if (error instanceof Violation) return { violation: error, story: world.story };
     throw new Error(world.story.join('\n'), { cause: error });
   }
 }
@@ -609,8 +605,7 @@ export async function playSeed(seed: number, shrinks = true): Promise<Failure | 
   let shortest: Failure | null = null;
   // Shrinking can take minutes, and a test that times out would not show its violation.
   const deadline = Date.now() + 60_000;
-  const signature = ({ violation, knownFault }: Failure) =>
-    knownFault ?? violation.message.replace(/n\d|(?<=^dead end[^,]*),.*/g, '');
+  const signature = ({ violation }: Failure) => violation.message.replace(/n\d|(?<=^dead end[^,]*),.*/g, '');
   const holds = fc.asyncProperty(sequence, async (each) => {
     if (shortest !== null && Date.now() > deadline) return true;
     const failure = await play(each);

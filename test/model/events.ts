@@ -181,9 +181,7 @@ export function behindLoadBalancer(state: State): State {
 function download({ k3s, server, agent }: Machine, declared: string): Machine['k3s'] {
   if (k3s === undefined || declared === '') return k3s;
   const isInstalled = server !== 'absent' || agent !== 'absent';
-  return isInstalled && rankOf(k3s.installed) >= rankOf(declared)
-    ? k3s
-    : { ...k3s, installed: declared, fromPlaybook: declared };
+  return isInstalled && rankOf(k3s.installed) >= rankOf(declared) ? k3s : { ...k3s, installed: declared };
 }
 
 /**

@@ -83,8 +83,6 @@ interface K3s {
   readonly running: string;
   readonly starts: number;
   readonly staged?: string | undefined;
-  /** The release that a playbook has last downloaded. */
-  readonly fromPlaybook?: string;
 }
 
 /**

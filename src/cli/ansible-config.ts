@@ -1,7 +1,7 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Logger } from '../messages/logger.js';
-import { absolutePath, pathToRoot } from './paths.js';
+import { absolutePath, isFile, pathToRoot } from './paths.js';
 
 export interface AnsibleSetting {
   readonly value: string;
@@ -60,10 +60,6 @@ function isWorldWritable(directory: string): boolean {
 
 function configIn(directory: string): string {
   return join(directory, 'ansible.cfg');
-}
-
-export function isFile(path: string): boolean {
-  return existsSync(path) && statSync(path).isFile();
 }
 
 /** Values by `section.key`. As in Ansible, only `;` starts a comment after a value. */

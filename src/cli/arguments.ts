@@ -8,10 +8,8 @@ import { commandNamed } from '../operations/command-properties.js';
 import { quoteWords } from '../text/quoting.js';
 import { SHELLS } from './completion/script.js';
 import { hintFor } from './hints.js';
+import type { Options } from './options.js';
 import { createProgram } from './program.js';
-
-/** Values by long option name, plus `mode`, `host`, `shell` and a move's `to`. A switch is `true` or `false`. */
-export type Options = Readonly<Record<string, string>>;
 
 /**
  * Parses the arguments. Returns null after printing help or the version.

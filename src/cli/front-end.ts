@@ -6,11 +6,12 @@ import type { Operator } from '../commands/shared/io.js';
 import type { Logger } from '../messages/logger.js';
 import { commandNamed, needsHosts } from '../operations/command-properties.js';
 import { readAnsibleConfig } from './ansible-config.js';
-import type { Options } from './arguments.js';
 import { listRunsWithGh } from './check-runs.js';
+import { resolvePaths } from './inventory-path.js';
+import type { Options } from './options.js';
 import type { Output } from './output.js';
 import { readPassword } from './passwords.js';
-import { absolutePath, resolvePaths } from './paths.js';
+import { absolutePath } from './paths.js';
 import { readSshSettings, type SshSettings } from './ssh-settings.js';
 
 /** Shells cannot export a name such as INPUT_VAULT-PASSWORD, so secrets also have variables of their own. */

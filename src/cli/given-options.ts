@@ -4,12 +4,8 @@
 
 import { join } from 'shlex';
 import { commandNamed } from '../operations/command-properties.js';
-import type { Retry } from '../report/block.js';
-import { escapeInvisible } from '../report/formats/escape.js';
-import { isFile } from './ansible-config.js';
-import type { Options } from './arguments.js';
 import { GROUPS } from './command-help.js';
-import { absolutePath } from './paths.js';
+import { type GivenOptions, isRepeatable, type Options, PASSWORD_PROMPTS } from './options.js';
 import { optionsOf, switchNames } from './program.js';
 
 /** These options select or decrypt the inventory too, but no help lists them. */
@@ -20,37 +16,6 @@ const REACHING = [...GROUPS.Connection.split(' '), 'runner-selector'];
 const SELECTING = [...GROUPS.Inventory.split(' '), ...REACHING].filter((name) => name !== 'base-ref');
 /** The operands, and the confirmations: the next run has another plan, which the operator has not confirmed. */
 const NEVER_REPEATED = ['host', 'to', 'yes', 'confirm'];
-
-/** The options that name a file with which to log in or decrypt. */
-export const PATH_OPTIONS = [
-  'ssh-config',
-  'ssh-private-key',
-  'ssh-known-hosts',
-  'vault-password-file',
-  'become-password-file',
-];
-/** The operator's shell command may contain a secret too. */
-const SECRETS = ['token', 'vault-password', 'command'];
-
-interface PasswordPrompt {
-  /** The switch that asks for the password is `--ask-KIND-pass`. */
-  readonly kind: 'vault' | 'become';
-  readonly shortFlag: string;
-  /** The options that it replaces if their values cannot be repeated. */
-  readonly replaces: readonly string[];
-}
-
-const PASSWORD_PROMPTS: readonly PasswordPrompt[] = [
-  { kind: 'vault', shortFlag: '-J', replaces: ['vault-password', 'vault-password-file'] },
-  { kind: 'become', shortFlag: '-K', replaces: ['become-password-file'] },
-];
-
-export interface GivenOptions {
-  /** The options that select and reach the cluster and that `command` uses, quoted for a shell. */
-  forCommand(command: string): string;
-  /** The options with which to run the same command again. */
-  readonly retry: Retry;
-}
 
 /** `-i` and `--inventory` can select different files, so `usesShortOption` keeps the spelling. */
 export function givenOptions({ mode, ...options }: Options, usesShortOption: boolean): GivenOptions {
@@ -87,30 +52,4 @@ export function givenOptions({ mode, ...options }: Options, usesShortOption: boo
       withheld: given.filter(({ words }) => words.length === 0).map(({ name }) => `--${name}`),
     },
   };
-}
-
-/** The long flags that make another command ask for the passwords that were typed, or given as text or in a pipe. */
-export function listPasswordPrompts(options: Options): readonly string[] {
-  const isWithheld = (name: string): boolean => Boolean(options[name] && !isRepeatable(name, options[name]));
-  const flags: string[] = [];
-  for (const { kind, replaces } of PASSWORD_PROMPTS) {
-    const prompt = `ask-${kind}-pass`;
-    if (replaces.some(isWithheld) || options[prompt] === 'true') flags.push(`--${prompt}`);
-  }
-  return flags;
-}
-
-/** An HTTP URL with a user or a query, or any URL with a password. */
-const URL_WITH_CREDENTIALS = /^https?:\/\/(?:[^/]*@|.*\?)|:\/\/[^/]*:[^/]*@/i;
-/** What a shell passes for `<(command)` or for standard input. */
-const PIPE = /^\/(?:dev\/(?:fd\/|stdin)|proc\/)/;
-
-/** Whether an option's value is safe to print, and would work in another command. */
-export function isRepeatable(name: string, value: string): boolean {
-  if (SECRETS.includes(name) || URL_WITH_CREDENTIALS.test(value.trim()) || escapeInvisible(value) !== value)
-    return false;
-  if (!PATH_OPTIONS.includes(name)) return true;
-  if (value === '/dev/null' || (name === 'ssh-config' && value === 'none')) return true;
-  // A pipe has been read by now, and a value that names no file is the key's own text.
-  return !PIPE.test(value) && isFile(absolutePath(value));
 }

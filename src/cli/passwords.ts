@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { messageOf, UserError } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
-import { type AnsibleConfig, isFile } from './ansible-config.js';
-import type { Options } from './arguments.js';
-import { absolutePath } from './paths.js';
+import type { AnsibleConfig } from './ansible-config.js';
+import type { Options } from './options.js';
+import { absolutePath, isFile } from './paths.js';
 import { askPassword } from './prompt.js';
 
 /** `askKey` and `askSection` name the setting in ansible.cfg that makes Ansible prompt for the password. */

@@ -2,9 +2,9 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isUserName } from '../fleet/topology/connection.js';
 import type { Workstation } from '../hosts/ssh/options.js';
 import { UserError } from '../messages/errors.js';
-import { type AnsibleConfig, type AnsibleSetting, isFile } from './ansible-config.js';
-import type { Options } from './arguments.js';
-import { absolutePath } from './paths.js';
+import type { AnsibleConfig, AnsibleSetting } from './ansible-config.js';
+import type { Options } from './options.js';
+import { absolutePath, isFile } from './paths.js';
 
 type ReadInput = (name: string) => string;
 

@@ -6,9 +6,9 @@ import { type Command, CommanderError } from 'commander';
 import { UserError } from '../messages/errors.js';
 import { commandNamed } from '../operations/command-properties.js';
 import { quoteWords } from '../text/quoting.js';
+import type { Options } from '../workstation/options.js';
 import { SHELLS } from './completion/script.js';
 import { hintFor } from './hints.js';
-import type { Options } from './options.js';
 import { createProgram } from './program.js';
 
 /**

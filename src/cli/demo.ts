@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
 import type { Logger } from '../messages/logger.js';
 import { removeDirectory } from '../system/remove-directory.js';
-import type { Options } from './options.js';
+import type { Options } from '../workstation/options.js';
 
 interface Roles {
   readonly servers: readonly string[];

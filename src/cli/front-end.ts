@@ -5,14 +5,14 @@ import type { FrontEnd } from '../commands/shared/invoke.js';
 import type { Operator } from '../commands/shared/io.js';
 import type { Logger } from '../messages/logger.js';
 import { commandNamed, needsHosts } from '../operations/command-properties.js';
-import { readAnsibleConfig } from './ansible-config.js';
-import { listRunsWithGh } from './check-runs.js';
-import { resolvePaths } from './inventory-path.js';
-import type { Options } from './options.js';
-import type { Output } from './output.js';
-import { readPassword } from './passwords.js';
-import { absolutePath } from './paths.js';
-import { readSshSettings, type SshSettings } from './ssh-settings.js';
+import type { Output } from '../terminal/output.js';
+import { readAnsibleConfig } from '../workstation/ansible-config.js';
+import { listRunsWithGh } from '../workstation/check-runs.js';
+import { resolvePaths } from '../workstation/inventory-path.js';
+import type { Options } from '../workstation/options.js';
+import { readPassword } from '../workstation/passwords.js';
+import { absolutePath } from '../workstation/paths.js';
+import { readSshSettings, type SshSettings } from '../workstation/ssh-settings.js';
 
 /** Shells cannot export a name such as INPUT_VAULT-PASSWORD, so secrets also have variables of their own. */
 const SECRET_VARIABLES: Options = {

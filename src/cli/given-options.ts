@@ -4,8 +4,8 @@
 
 import { join } from 'shlex';
 import { commandNamed } from '../operations/command-properties.js';
+import { type GivenOptions, isRepeatable, type Options, PASSWORD_PROMPTS } from '../workstation/options.js';
 import { GROUPS } from './command-help.js';
-import { type GivenOptions, isRepeatable, type Options, PASSWORD_PROMPTS } from './options.js';
 import { optionsOf, switchNames } from './program.js';
 
 /** These options select or decrypt the inventory too, but no help lists them. */

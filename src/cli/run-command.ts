@@ -3,10 +3,10 @@
 import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
 import type { Logger } from '../messages/logger.js';
 import { planToJson } from '../report/formats/plan-json.js';
+import { createOutput, reserveStdout } from '../terminal/output.js';
+import type { GivenOptions, Options } from '../workstation/options.js';
 import { runDemo } from './demo.js';
 import { prepareFrontEnd } from './front-end.js';
-import type { GivenOptions, Options } from './options.js';
-import { createOutput, reserveStdout } from './output.js';
 
 /** The results that --detailed-exitcode reports with the exit code 2: changes, drift or an unhealthy status. */
 const RESULTS_WITH_EXIT_CODE_2: readonly string[] = ['planned', 'applied', 'drifted', 'unhealthy'];

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import * as hostsModule from '../../src/hosts/hosts.js';
-import { ENABLED, repositoryWith } from '../cli/repository.js';
+import { ENABLED, repositoryWith } from '../helpers/repository-session.js';
 import { beforeAdoption, powerOff } from '../model/events.js';
 import { withNode } from '../model/fleet.js';
 import { flat } from './five-hosts.js';

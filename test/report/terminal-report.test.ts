@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { phaseView } from '../../src/cli/live-progress.js';
 import { toFailure } from '../../src/commands/shared/failures.js';
 import { Progress } from '../../src/commands/shared/progress.js';
 import type { Logger } from '../../src/messages/logger.js';
@@ -7,6 +6,7 @@ import type { ClusterPlan } from '../../src/plan/plan.js';
 import { toTerminal } from '../../src/report/formats/terminal.js';
 import type { RunReport } from '../../src/report/run-report.js';
 import { buildTerminalReport } from '../../src/report/terminal-report.js';
+import { phaseView } from '../../src/terminal/live-progress.js';
 import type { Scenario } from '../model/apply.js';
 import { runOnModel } from '../model/support.js';
 

@@ -4,8 +4,8 @@
 import { type Command, type Complete, RootCommand, ShellCompDirective } from '@bomb.sh/tab';
 import { IGNORABLE_CHECKS } from '../../preflight/check.js';
 import { DRAIN_MODES } from '../../settings/settings.js';
+import { PATH_OPTIONS } from '../../workstation/options.js';
 import { NETWORKS } from '../init/network.js';
-import { PATH_OPTIONS } from '../options.js';
 import { createProgram, describeOption, optionsOf } from '../program.js';
 import { SHELLS } from './script.js';
 

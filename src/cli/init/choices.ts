@@ -5,10 +5,10 @@ import { CONNECTION_VARIABLES, PASSWORD_VARIABLES } from '../../fleet/variables.
 import { branchName } from '../../git/refs.js';
 import { UserError } from '../../messages/errors.js';
 import type { Settings } from '../../settings/settings.js';
+import type { GitHubRepository } from '../../workstation/github-cli.js';
+import type { Options } from '../../workstation/options.js';
 import type { Project } from '../inventory-editor/project.js';
-import type { Options } from '../options.js';
 import { findOwnRunner } from './existing-workflow.js';
-import type { GitHubRepository } from './github-cli.js';
 import type { Access } from './logins.js';
 import { isNetwork, NETWORKS, type Network, readMesh, suggestNetwork } from './network.js';
 import { ACTION_FORMS, ownAction, PLACEHOLDER_ACTION, parseActionReference } from './own-action.js';

@@ -17,12 +17,12 @@ import { buildDocument } from '../../report/document.js';
 import { withCodeReference } from '../../report/formats/code-reference.js';
 import { toTerminal } from '../../report/formats/terminal.js';
 import { listJoinUrls } from '../../report/sections/topology.js';
+import { print, say, show } from '../../terminal/print.js';
 import { formatList, listOf } from '../../text/lists.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { withFile } from '../inventory-editor/ignored-files.js';
 import type { Project } from '../inventory-editor/project.js';
 import { withWorkTree } from '../inventory-editor/workspace.js';
-import { print, say, show } from '../print.js';
 import { cancelOnInterrupt } from './interrupt.js';
 import type { InitSession } from './session.js';
 

@@ -3,9 +3,9 @@
 
 import { doubtedHosts } from '../../fleet/discovery/propose-pins.js';
 import { UserError } from '../../messages/errors.js';
+import { say } from '../../terminal/print.js';
 import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
-import { say } from '../print.js';
 import type { Questions } from './questions.js';
 
 /**

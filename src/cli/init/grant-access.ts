@@ -1,15 +1,15 @@
 // Gives the workflow what it needs to log in: an SSH key, the host keys, and any other secrets that it reads.
 
 import { UserError } from '../../messages/errors.js';
+import { say, show } from '../../terminal/print.js';
+import { ask } from '../../terminal/prompt.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
-import { say, show } from '../print.js';
-import { ask } from '../prompt.js';
+import type { GitHubRepository } from '../../workstation/github-cli.js';
 import { editAuthorizedKeys, type KeyEdit, type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
 import { stepBlocks } from './common-steps.js';
 import { type Credential, listCredentials } from './credentials.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
-import type { GitHubRepository } from './github-cli.js';
 import { findInstalledKeys } from './installed-keys.js';
 import { CANCELLED } from './interrupt.js';
 import { updateKnownHosts } from './known-hosts.js';

@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { absolutePath } from '../paths.js';
+import { absolutePath } from '../../workstation/paths.js';
 import { effectiveSettings, type Login } from './logins.js';
 import type { InitSession } from './session.js';
 

@@ -16,8 +16,8 @@ import type { ConnectorOptions } from '../../hosts/ssh/options.js';
 import { UserError } from '../../messages/errors.js';
 import { withLocation } from '../../messages/problem.js';
 import { formatList, namesOf } from '../../text/lists.js';
-import { readAnsibleConfig } from '../ansible-config.js';
-import { readSshSettings } from '../ssh-settings.js';
+import { readAnsibleConfig } from '../../workstation/ansible-config.js';
+import { readSshSettings } from '../../workstation/ssh-settings.js';
 
 /** An account that must accept the workflow's key. */
 export interface Login {

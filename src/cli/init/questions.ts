@@ -1,5 +1,5 @@
 import { UserError } from '../../messages/errors.js';
-import type { Options } from '../options.js';
+import type { Options } from '../../workstation/options.js';
 import { NETWORKS, type Network } from './network.js';
 import { ACTION_FORMS, PLACEHOLDER_ACTION, parseActionReference } from './own-action.js';
 

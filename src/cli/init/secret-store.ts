@@ -2,7 +2,7 @@
 // earlier run has done.
 
 import { parseDocument } from 'yaml';
-import type { GitHubRepository } from './github-cli.js';
+import type { GitHubRepository } from '../../workstation/github-cli.js';
 import type { Names } from './workflow-names.js';
 
 interface Entry {

@@ -5,15 +5,15 @@
 import { isWorkflowPath } from '../../github/merge-effect.js';
 import { UserError } from '../../messages/errors.js';
 import { textBlocks } from '../../report/block.js';
+import { say, show } from '../../terminal/print.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
+import type { GitHubRepository } from '../../workstation/github-cli.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
-import { say, show } from '../print.js';
 import type { KeyOutcome } from './authorized-keys.js';
 import { type Commit, planCommit } from './commit.js';
 import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './common-steps.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
-import type { GitHubRepository } from './github-cli.js';
 import { describeGrant, grantAccess, planGrant } from './grant-access.js';
 import { listDoubts, mergeSteps } from './next-steps.js';
 import { type Proposal, planProposal, propose, switchToHead } from './pull-request.js';

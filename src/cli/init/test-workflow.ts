@@ -2,11 +2,11 @@
 
 import { UserError } from '../../messages/errors.js';
 import { textBlocks } from '../../report/block.js';
-import { say, show } from '../print.js';
+import { say, show } from '../../terminal/print.js';
+import type { GitHubRepository } from '../../workstation/github-cli.js';
 import type { KeyOutcome } from './authorized-keys.js';
 import { stepBlocks } from './common-steps.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
-import type { GitHubRepository } from './github-cli.js';
 import { policySteps, registrationStep } from './network-steps.js';
 import { actionAccessAdvice } from './next-steps.js';
 import type { Proposal } from './pull-request.js';

@@ -4,7 +4,7 @@
 import { basename } from 'node:path';
 import { UserError } from '../../messages/errors.js';
 import { realSleep, waitFor } from '../../system/wait.js';
-import { type GitHubRepository, ignoreStatus } from './github-cli.js';
+import { type GitHubRepository, ignoreStatus } from '../../workstation/github-cli.js';
 import type { PullRequest } from './pull-request.js';
 
 const PAUSE_SECONDS = 3;

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { offerEndpoint } from '../../../src/cli/init/endpoint.js';
 import { flat } from '../../commands/five-hosts.js';
-import { encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../repository.js';
+import { encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../../helpers/repository-session.js';
 
 const INIT = 'init --no-workflow --no-observe';
 const VIP = 'kube_vip_address: 192.0.2.100\n';

@@ -5,8 +5,8 @@ import { grantAccess, planGrant } from '../../../src/cli/init/grant-access.js';
 import { SecretStore } from '../../../src/cli/init/secret-store.js';
 import { generateKey } from '../../../src/cli/init/workflow-key.js';
 import { DEFAULT_NAMES as names } from '../../../src/cli/init/workflow-names.js';
-import * as print from '../../../src/cli/print.js';
 import * as connection from '../../../src/hosts/ssh/connection.js';
+import * as print from '../../../src/terminal/print.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const [KEY, OTHER_KEY] = [generateKey().publicKey, generateKey().publicKey];

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ENABLED, HOSTS, repositoryWith } from '../repository.js';
+import { ENABLED, HOSTS, repositoryWith } from '../../helpers/repository-session.js';
 
 const INIT = 'init --yes --no-observe --no-workflow';
 const CHORES = '[k8s_master]\nn[1:3]\n[k8s_worker]\nn[4:5]\n';

@@ -6,8 +6,8 @@ import { Operator } from '../../docs/samples/operator.js';
 import { runSetUp } from '../../docs/samples/set-up.js';
 import { plainEvent } from '../../helpers/events.js';
 import { readmeWorkflows } from '../../helpers/readme-workflows.js';
+import { ENABLED, repositoryWith } from '../../helpers/repository-session.js';
 import { powerOff } from '../../model/events.js';
-import { ENABLED, repositoryWith } from '../repository.js';
 
 test('if GitHub only plans, move and the check run say to merge, pull and apply', async () => {
   const operator = new Operator('on Macs from GitHub');

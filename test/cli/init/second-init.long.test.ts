@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MAC_INVENTORY } from '../../docs/samples/samples.js';
-import { encrypt, HOSTS, repositoryWith } from '../repository.js';
+import { encrypt, HOSTS, repositoryWith } from '../../helpers/repository-session.js';
 
 const INIT = 'init --yes --no-observe';
 const WITH_GPU = `${HOSTS}[gpu]\nn6\n`;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ENABLED, encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../repository.js';
+import { ENABLED, encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../../helpers/repository-session.js';
 
 const INIT = 'init --yes --no-observe --no-workflow';
 const OLD = 'v1.33.6+k3s1';

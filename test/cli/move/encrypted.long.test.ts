@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { commandBlocks, pastedWords } from '../../helpers/paste.js';
-import { ENABLED, encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../repository.js';
+import { ENABLED, encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../../helpers/repository-session.js';
 
 const REFERENCE = 'ansible_become_password: "{{ vault_agent_become }}"\n';
 const SECRET = 'vault_agent_become: made-up-1\n';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { commandBlocks } from '../../helpers/paste.js';
-import { ENABLED, repositoryWith } from '../repository.js';
+import { ENABLED, repositoryWith } from '../../helpers/repository-session.js';
 
 const hosts = ENABLED.replace('n1', 'n1 ansible_host=192.0.2.1');
 

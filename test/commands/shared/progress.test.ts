@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { formatLiveText, phaseView } from '../../../src/cli/live-progress.js';
 import { toFailure } from '../../../src/commands/shared/failures.js';
 import { type Activity, Progress, type ProgressView } from '../../../src/commands/shared/progress.js';
 import { createStepLog } from '../../../src/commands/shared/progress-log.js';
 import type { Logger } from '../../../src/messages/logger.js';
 import type { ClusterPlan } from '../../../src/plan/plan.js';
 import type { RunReport } from '../../../src/report/run-report.js';
+import { formatLiveText, phaseView } from '../../../src/terminal/live-progress.js';
 import { runOnModel } from '../../model/support.js';
 
 const TIMEOUTS = { drainTimeout: 3600, stepTimeout: 600 };

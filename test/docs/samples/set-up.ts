@@ -3,10 +3,10 @@
 
 import { vi } from 'vitest';
 import * as authorizedKeys from '../../../src/cli/init/authorized-keys.js';
-import { GitHubRepository } from '../../../src/cli/init/github-cli.js';
 import * as knownHosts from '../../../src/cli/init/known-hosts.js';
 import * as workflowKey from '../../../src/cli/init/workflow-key.js';
 import * as workflowRuns from '../../../src/cli/init/workflow-runs.js';
+import { GitHubRepository } from '../../../src/workstation/github-cli.js';
 import type { Session } from '../session.js';
 
 export function runSetUp(session: Session, options = ''): Promise<string> {

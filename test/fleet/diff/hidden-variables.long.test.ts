@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { encrypt, HOSTS, repositoryWith } from '../../cli/repository.js';
 import { OnGitHub } from '../../docs/on-github.js';
 import { adopted, MACS } from '../../docs/samples/samples.js';
 import { withEdit } from '../../helpers/edits.js';
+import { encrypt, HOSTS, repositoryWith } from '../../helpers/repository-session.js';
 import { runHere } from '../../helpers/run-here.js';
 
 const ON = 'fleet_role_enabled: true\n';

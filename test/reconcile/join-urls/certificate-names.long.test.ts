@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { ENABLED, repositoryWith } from '../../cli/repository.js';
 import { adopted, MACS } from '../../docs/samples/samples.js';
+import { ENABLED, repositoryWith } from '../../helpers/repository-session.js';
 import { beforeAdoption, loseDatastore } from '../../model/events.js';
 import { quiesce, votersOf, withMachine } from '../../model/fleet.js';
 

@@ -15,8 +15,8 @@ import { layOutParagraph } from '../report/formats/paragraph.js';
 import { toTerminal } from '../report/formats/terminal.js';
 import type { RunReport } from '../report/run-report.js';
 import { buildTerminalReport } from '../report/terminal-report.js';
+import type { Options } from '../workstation/options.js';
 import { phaseView } from './live-progress.js';
-import type { Options } from './options.js';
 import { ask } from './prompt.js';
 
 /** Sends all further output, including that of libraries, to stderr. Returns the only way to write to stdout. */

@@ -1,13 +1,13 @@
 // On a terminal, an offline plan reads the same check runs as the job of a pull request, through the user's gh login.
 
 import { dirname } from 'node:path';
+import { Checkout } from '../cli/inventory-editor/checkout.js';
 import { locate } from '../git/location.js';
 import { type ListEarlierRuns, type ListedCheckRun, readEarlierRuns } from '../github/earlier-runs.js';
 import { messageOf } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import { memoizeByText } from '../state/memoize.js';
-import { api, locateOrigin } from './init/github-cli.js';
-import { Checkout } from './inventory-editor/checkout.js';
+import { api, locateOrigin } from './github-cli.js';
 
 /** For all requests together. A plan has to work without a network too. */
 const LIMIT_SECONDS = 5;

@@ -32,11 +32,11 @@ export async function runCommand(
       return runInit(options, context, logger);
     }
     case 'export': {
-      const { runExport } = await import('./export/export.js');
+      const { runExport } = await import('../export/export.js');
       return runExport(options, context, logger);
     }
     case 'move': {
-      const { runMove } = await import('./move/move.js');
+      const { runMove } = await import('../move/move.js');
       return runMove(options, { ...context, terminal }, given, logger);
     }
     default:

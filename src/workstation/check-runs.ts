@@ -1,9 +1,9 @@
 // On a terminal, an offline plan reads the same check runs as the job of a pull request, through the user's gh login.
 
 import { dirname } from 'node:path';
-import { Checkout } from '../cli/inventory-editor/checkout.js';
 import { locate } from '../git/location.js';
 import { type ListEarlierRuns, type ListedCheckRun, readEarlierRuns } from '../github/earlier-runs.js';
+import { Checkout } from '../inventory-editor/checkout.js';
 import { messageOf } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import { memoizeByText } from '../state/memoize.js';

@@ -3,9 +3,9 @@
 // Only `gh api` and `gh secret set` are used, which the old versions of gh in Linux distributions have too.
 
 import type { Labels } from '../cli/init/runners.js';
-import type { Checkout } from '../cli/inventory-editor/checkout.js';
 import { oneLine } from '../hosts/ssh/failures.js';
 import { execute } from '../hosts/ssh/process.js';
+import type { Checkout } from '../inventory-editor/checkout.js';
 import { UserError } from '../messages/errors.js';
 
 const TIMEOUT_SECONDS = 60;

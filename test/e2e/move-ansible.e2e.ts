@@ -3,11 +3,11 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { projectOf, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
-import { draftOf, inventoryOf, LAYOUTS, versionOf } from '../cli/move/layouts.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
+import { draftOf, inventoryOf, LAYOUTS, versionOf } from '../move/layouts.js';
 
 // Ansible itself reads the result of moving each server of each fleet case to each agent, and that of each awkward layout.
 

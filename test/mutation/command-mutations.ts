@@ -548,7 +548,7 @@ const SETUP_AND_REVIEW: readonly Mutation[] = [
     file: 'src/cli/init/commit.ts',
     from: 'workflow === null ? [] : listUnpushed(checkout)',
     to: '[]',
-    test: { file: 'test/cli/inventory-editor/unpublished.long.test.ts', name: 'a later commit has deleted' },
+    test: { file: 'test/inventory-editor/unpublished.long.test.ts', name: 'a later commit has deleted' },
   },
   {
     name: 'rollout: the server of an in-cluster Headscale is restarted',

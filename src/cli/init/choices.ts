@@ -3,11 +3,11 @@
 
 import { CONNECTION_VARIABLES, PASSWORD_VARIABLES } from '../../fleet/variables.js';
 import { branchName } from '../../git/refs.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { UserError } from '../../messages/errors.js';
 import type { Settings } from '../../settings/settings.js';
 import type { GitHubRepository } from '../../workstation/github-cli.js';
 import type { Options } from '../../workstation/options.js';
-import type { Project } from '../inventory-editor/project.js';
 import { findOwnRunner } from './existing-workflow.js';
 import type { Access } from './logins.js';
 import { isNetwork, NETWORKS, type Network, readMesh, suggestNetwork } from './network.js';

@@ -5,16 +5,16 @@ import { allHosts } from '../../fleet/fleet.js';
 import { COMPOSE_FILES } from '../../fleet/tools/collection-override.js';
 import { normalizePath } from '../../inventory/paths.js';
 import { filesToRead, withoutIgnoredFiles } from '../../inventory/variables-files.js';
-import { withGivenOptions } from '../../messages/option-names.js';
-import type { FileEdit } from '../inventory-editor/checkout.js';
-import type { Project } from '../inventory-editor/project.js';
+import type { FileEdit } from '../../inventory-editor/checkout.js';
+import type { Project } from '../../inventory-editor/project.js';
 import {
   linesOf,
   listUncommitted,
   listUnpushed,
   plainSecretWarnings,
   reviewChanges,
-} from '../inventory-editor/unpublished.js';
+} from '../../inventory-editor/unpublished.js';
+import { withGivenOptions } from '../../messages/option-names.js';
 import { listsToExtend, type Step } from './common-steps.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
 import { renderInitVariables } from './variables.js';

@@ -8,10 +8,10 @@ import {
   findManuallyRestartedServer,
 } from '../../fleet/tools/collection-headscale.js';
 import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/tools/collection-override.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { locationOf } from '../../messages/problem.js';
 import { type Block, listBlocks } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
-import type { Project } from '../inventory-editor/project.js';
 import { disablingVariables, willRollOut } from './variables.js';
 
 /** An instruction, and the lines to paste for it. */

@@ -1,7 +1,7 @@
 // What a workflow may need besides its SSH key, and where the user gets it.
 
+import type { Project } from '../../inventory-editor/project.js';
 import type { Settings } from '../../settings/settings.js';
-import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import { headscaleKeyStep } from './headscale-steps.js';
 import { ageKeyStep } from './sops-steps.js';

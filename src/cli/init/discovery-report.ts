@@ -1,11 +1,11 @@
 import { oldVersionWarnings } from '../../fleet/diff/version-edits.js';
 import type { Cluster } from '../../fleet/fleet.js';
 import { DATASTORE, isSqliteAssumed } from '../../fleet/topology/assumptions.js';
+import type { Project } from '../../inventory-editor/project.js';
 import type { Warning } from '../../messages/problem.js';
 import type { Block } from '../../report/block.js';
 import { groupFindings } from '../../report/group-findings.js';
 import { describeDatastore, describeJoinUrls, listAgentNames } from '../../report/sections/topology.js';
-import type { Project } from '../inventory-editor/project.js';
 
 /**
  * What discovery found. Lists are never shortened, because the user is about to pin them.

@@ -2,10 +2,10 @@
 // such as a NAS. Discovery takes it for an agent. Before init pins the groups, it asks the user.
 
 import { doubtedHosts } from '../../fleet/discovery/propose-pins.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { UserError } from '../../messages/errors.js';
 import { say } from '../../terminal/print.js';
 import { formatList } from '../../text/lists.js';
-import type { Project } from '../inventory-editor/project.js';
 import type { Questions } from './questions.js';
 
 /**

@@ -1,13 +1,13 @@
 import { findMergeEffect } from '../../github/merge-effect.js';
+import type { FileEdit } from '../../inventory-editor/checkout.js';
+import { editBlocks } from '../../inventory-editor/edit-diff.js';
+import { withoutPlainSecrets } from '../../inventory-editor/plain-secrets.js';
+import type { Project } from '../../inventory-editor/project.js';
+import { linesOf } from '../../inventory-editor/unpublished.js';
 import { UserError } from '../../messages/errors.js';
 import { withGivenOptions } from '../../messages/option-names.js';
 import { say, show } from '../../terminal/print.js';
 import type { GitHubRepository } from '../../workstation/github-cli.js';
-import type { FileEdit } from '../inventory-editor/checkout.js';
-import { editBlocks } from '../inventory-editor/edit-diff.js';
-import { withoutPlainSecrets } from '../inventory-editor/plain-secrets.js';
-import type { Project } from '../inventory-editor/project.js';
-import { linesOf } from '../inventory-editor/unpublished.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
 import { choicesIn, isGenerated, pinsIn, withEarlierSelection } from './existing-workflow.js';
 import { type Access, planAccess } from './logins.js';

@@ -3,9 +3,9 @@
 
 import type { SharedAddress } from '../../fleet/fleet.js';
 import { parseJoinUrl } from '../../fleet/join-urls.js';
+import type { Project } from '../../inventory-editor/project.js';
+import { trackedFilesWith } from '../../inventory-editor/search.js';
 import { say } from '../../terminal/print.js';
-import type { Project } from '../inventory-editor/project.js';
-import { trackedFilesWith } from '../inventory-editor/search.js';
 import type { Questions } from './questions.js';
 
 export const ENDPOINT = 'api_endpoint';

@@ -4,8 +4,8 @@
 import { createHash } from 'node:crypto';
 import { isSeq, parseDocument } from 'yaml';
 import { inventoryAt } from '../../inventory/paths.js';
-import type { Checkout } from '../inventory-editor/checkout.js';
-import type { Project } from '../inventory-editor/project.js';
+import type { Checkout } from '../../inventory-editor/checkout.js';
+import type { Project } from '../../inventory-editor/project.js';
 import type { Network } from './network.js';
 import { defaultLabels, HOSTED, isHosted, type Labels } from './runners.js';
 import { triggerPaths } from './trigger-paths.js';

@@ -4,9 +4,9 @@
 import { join, quote } from 'shlex';
 import { allHosts, type Host } from '../../fleet/fleet.js';
 import { PREFIX } from '../../fleet/variables.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { locationOf } from '../../messages/problem.js';
 import { formatList } from '../../text/lists.js';
-import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import type { Login } from './logins.js';
 import { RUNNER_TAG, sshGrant } from './ssh-grant.js';

@@ -3,7 +3,7 @@
 
 import { BlockList, isIP } from 'node:net';
 import { PREFIX } from '../../fleet/variables.js';
-import type { Project } from '../inventory-editor/project.js';
+import type { Project } from '../../inventory-editor/project.js';
 
 /** How the job that logs in reaches the hosts. With `terminal`, there is no such job. */
 export const NETWORKS = {

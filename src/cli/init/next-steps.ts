@@ -2,11 +2,11 @@
 
 import { quote } from 'shlex';
 import { ENABLED } from '../../fleet/variables.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { manualLink } from '../../messages/manual.js';
 import { withGivenOptions } from '../../messages/option-names.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import type { Options } from '../../workstation/options.js';
-import type { Project } from '../inventory-editor/project.js';
 import { type Commit, refusalSteps } from './commit.js';
 import {
   adoptionRestarts,

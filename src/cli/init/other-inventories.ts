@@ -10,14 +10,14 @@ import { readFleet } from '../../fleet/read-fleet.js';
 import { machineOf } from '../../fleet/topology/connection.js';
 import { PINS } from '../../fleet/variables.js';
 import { inventoryAt, isExample } from '../../inventory/paths.js';
+import type { FileEdit } from '../../inventory-editor/checkout.js';
+import { filesWithVariables } from '../../inventory-editor/group-all.js';
+import { withFile } from '../../inventory-editor/ignored-files.js';
+import { type Project, withoutGroupOptions } from '../../inventory-editor/project.js';
 import { UserError } from '../../messages/errors.js';
 import { bareOptionValue } from '../../messages/option-names.js';
 import { type Block, textBlocks } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
-import type { FileEdit } from '../inventory-editor/checkout.js';
-import { filesWithVariables } from '../inventory-editor/group-all.js';
-import { withFile } from '../inventory-editor/ignored-files.js';
-import { type Project, withoutGroupOptions } from '../inventory-editor/project.js';
 import type { InitSession } from './session.js';
 
 /**

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { gitHubName, ownRelease } from '../../github/own-release.js';
-import { Checkout } from '../inventory-editor/checkout.js';
+import { Checkout } from '../../inventory-editor/checkout.js';
 
 /** Written if the origin of this copy is unknown and the user names none. */
 export const PLACEHOLDER_ACTION = 'OWNER/fleet-role@SHA';

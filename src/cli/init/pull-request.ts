@@ -3,10 +3,10 @@
 import { spawnSync } from 'node:child_process';
 import { ENABLED, PINS } from '../../fleet/variables.js';
 import { oneLine } from '../../hosts/ssh/failures.js';
+import type { Checkout, FileEdit } from '../../inventory-editor/checkout.js';
+import { linesOf, listUnpushed } from '../../inventory-editor/unpublished.js';
 import { UserError } from '../../messages/errors.js';
 import type { GitHubRepository } from '../../workstation/github-cli.js';
-import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
-import { linesOf, listUnpushed } from '../inventory-editor/unpublished.js';
 import { COMMIT_SUBJECT, type Commit } from './commit.js';
 import { CANCELLED } from './interrupt.js';
 import type { Names } from './workflow-names.js';

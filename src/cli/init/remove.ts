@@ -4,13 +4,13 @@
 import { allHosts } from '../../fleet/fleet.js';
 import { isWorkflowPath } from '../../github/merge-effect.js';
 import { isExample } from '../../inventory/paths.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { UserError } from '../../messages/errors.js';
 import { textBlocks } from '../../report/block.js';
 import { say, show } from '../../terminal/print.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import { type GitHubRepository, locateOrigin } from '../../workstation/github-cli.js';
-import type { Project } from '../inventory-editor/project.js';
 import { editAuthorizedKeys, keyTag } from './authorized-keys.js';
 import { intentBlocks } from './common-steps.js';
 import { listCredentials } from './credentials.js';

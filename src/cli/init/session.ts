@@ -1,6 +1,6 @@
 import type { Progress } from '../../commands/shared/progress.js';
+import type { Workspace } from '../../inventory-editor/workspace.js';
 import type { Options } from '../../workstation/options.js';
-import type { Workspace } from '../inventory-editor/workspace.js';
 import type { Questions } from './questions.js';
 
 /** What every stage of one run of init works with. */

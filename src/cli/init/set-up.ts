@@ -3,13 +3,13 @@
 // acts, so after an interruption or a failure, the next init continues where this one stopped.
 
 import { isWorkflowPath } from '../../github/merge-effect.js';
+import type { FileEdit } from '../../inventory-editor/checkout.js';
 import { UserError } from '../../messages/errors.js';
 import { textBlocks } from '../../report/block.js';
 import { say, show } from '../../terminal/print.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import type { GitHubRepository } from '../../workstation/github-cli.js';
-import type { FileEdit } from '../inventory-editor/checkout.js';
 import type { KeyOutcome } from './authorized-keys.js';
 import { type Commit, planCommit } from './commit.js';
 import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './common-steps.js';

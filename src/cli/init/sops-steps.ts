@@ -1,7 +1,7 @@
 import { join } from 'shlex';
 import type { LockedFile } from '../../inventory/commit-reader.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { formatList } from '../../text/lists.js';
-import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
 import { SOPS_SECRET } from './workflow.js';

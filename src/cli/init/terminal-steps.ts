@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { join } from 'shlex';
 import { ENABLED } from '../../fleet/variables.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { formatList } from '../../text/lists.js';
 import type { Options } from '../../workstation/options.js';
 import { isRepeatable, listPasswordPrompts, PATH_OPTIONS } from '../../workstation/options.js';
-import type { Project } from '../inventory-editor/project.js';
 import { type Commit, refusalSteps } from './commit.js';
 import {
   adoptionRestarts,

@@ -1,6 +1,6 @@
 import { folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
 import { configPaths } from '../../inventory/search-rounds.js';
-import type { Project } from '../inventory-editor/project.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { DEFAULT_NAMES } from './workflow-names.js';
 
 /** The workflow's `on.push.paths`: filter patterns for every path that can affect a plan. */

@@ -5,13 +5,13 @@
 
 import { allHosts } from '../../fleet/fleet.js';
 import { UPGRADE, VERSION_VARIABLES } from '../../fleet/variables.js';
+import { Draft } from '../../inventory-editor/draft.js';
+import { setForAll } from '../../inventory-editor/group-all.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { manualLink } from '../../messages/manual.js';
 import { locationOf } from '../../messages/problem.js';
 import { type Block, textBlocks } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
-import { Draft } from '../inventory-editor/draft.js';
-import { setForAll } from '../inventory-editor/group-all.js';
-import type { Project } from '../inventory-editor/project.js';
 import { findVersionLines, type VersionLine } from './version-search.js';
 
 /** A role from Ansible Galaxy, such as `roles/owner.k3s`, or one of an installed collection. */

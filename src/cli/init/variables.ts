@@ -17,13 +17,13 @@ import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
 import { findDumps } from '../../inventory/dumps.js';
 import type { Variable } from '../../inventory/inventory.js';
 import type { Value, ValueMap } from '../../inventory/value.js';
+import type { FileEdit } from '../../inventory-editor/checkout.js';
+import { Draft } from '../../inventory-editor/draft.js';
+import { findGroupVarsSharing, groupVarsOf, setForAll } from '../../inventory-editor/group-all.js';
+import { type Project, topologyOf, withoutGroupOptions } from '../../inventory-editor/project.js';
+import { INI } from '../../inventory-editor/text/ini.js';
+import { toYaml } from '../../inventory-editor/text/yaml-values.js';
 import { UserError } from '../../messages/errors.js';
-import type { FileEdit } from '../inventory-editor/checkout.js';
-import { Draft } from '../inventory-editor/draft.js';
-import { findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';
-import { type Project, topologyOf, withoutGroupOptions } from '../inventory-editor/project.js';
-import { INI } from '../inventory-editor/text/ini.js';
-import { toYaml } from '../inventory-editor/text/yaml-values.js';
 import { ENDPOINT } from './endpoint.js';
 
 /**

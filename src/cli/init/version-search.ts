@@ -13,8 +13,8 @@ import { isExample, joinPath, normalizePath } from '../../inventory/paths.js';
 import { Budget, InventoryParseError } from '../../inventory/value.js';
 import { filesToRead, otherVariablesFolders, variablesFiles } from '../../inventory/variables-files.js';
 import { type Pair, Yaml, type YamlNode } from '../../inventory/yaml.js';
-import type { Project } from '../inventory-editor/project.js';
-import { trackedFilesWith } from '../inventory-editor/search.js';
+import type { Project } from '../../inventory-editor/project.js';
+import { trackedFilesWith } from '../../inventory-editor/search.js';
 
 /**
  * Where Ansible takes a value from. The inventory overrides a role's `defaults`. It is overridden by a `task`, and by

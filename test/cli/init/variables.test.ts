@@ -3,9 +3,9 @@ import { Vault } from 'ansible-vault';
 import { diffChars } from 'diff';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { clustersLeftOff, planVariables } from '../../../src/cli/init/variables.js';
-import { Checkout } from '../../../src/cli/inventory-editor/checkout.js';
-import { readProject } from '../../../src/cli/inventory-editor/project.js';
-import { YAML } from '../../../src/cli/inventory-editor/text/yaml.js';
+import { Checkout } from '../../../src/inventory-editor/checkout.js';
+import { readProject } from '../../../src/inventory-editor/project.js';
+import { YAML } from '../../../src/inventory-editor/text/yaml.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import {

@@ -1,0 +1,73 @@
+// A source can set more than addresses: Terraform may give one host `k3s_control_node: true`, or all of them an
+// `ansible_user`. An export omits those, so the inventory is read with and without them, in memory, and compared.
+
+import { isDeepStrictEqual } from 'node:util';
+import type { FindInputs } from '../fleet/read-fleet.js';
+import { declareClusters } from '../fleet/topology/clusters.js';
+import { isReadVariable, VERSION_VARIABLES } from '../fleet/variables.js';
+import { CommitReader } from '../inventory/commit-reader.js';
+import { Inventory } from '../inventory/inventory.js';
+import { type CommitFiles, normalizePath, withExports } from '../inventory/paths.js';
+import { filesToRead } from '../inventory/variables-files.js';
+import { withFile } from '../inventory-editor/ignored-files.js';
+import { UserError } from '../messages/errors.js';
+import { isRoleVariable } from '../move/role-variables.js';
+import { formatList } from '../text/lists.js';
+import type { Export } from './export-source.js';
+import { EXPORTED, formatExport } from './listing.js';
+
+/** Whether a variable can change what fleet-role does. */
+function affectsRuns(name: string): boolean {
+  return (
+    isReadVariable(name) ||
+    VERSION_VARIABLES.includes(name) ||
+    isRoleVariable(name) ||
+    /^extra_agent_args$|^agent_config_yaml$|^k3s_agent$/.test(name)
+  );
+}
+
+/**
+ * Returns warnings about the variables that affect fleet-role, and that the exports omit.
+ * @throws UserError if a host would get another role than the playbook gives it.
+ */
+export async function checkOmitted(
+  sources: readonly string[],
+  files: CommitFiles,
+  exports: readonly Export[],
+  inputs: FindInputs,
+): Promise<readonly string[]> {
+  const treeWith = (textOf: (each: Export) => string): CommitFiles =>
+    exports.reduce((tree, each) => withFile(tree, each.path, textOf(each)), files);
+  const isRelevant = (name: string): boolean => EXPORTED.includes(name) || affectsRuns(name);
+  const exportedTree = treeWith(({ after }) => after);
+  const completeTree = treeWith(({ listing }) => formatExport(listing, '', isRelevant));
+  const exported = await readInventory(exportedTree, sources, inputs);
+  const complete = await readInventory(completeTree, sources, inputs);
+
+  const roles = listRoles(complete, inputs);
+  const hosts = roles.length > 0 ? roles.map(([name]) => name) : complete.groups.namesOf('all');
+  const differs = (host: string, name: string): boolean =>
+    !isDeepStrictEqual(exported.valuesOf(host, name)[0]?.written, complete.valuesOf(host, name)[0]?.written);
+  const names = [...new Set(hosts.flatMap((host) => complete.namesOf(host).filter((name) => differs(host, name))))];
+  if (names.length === 0) return [];
+  const advice = `The source sets ${formatList(names, names.length)}, which an export omits. Set the same values in group_vars or host_vars`;
+  if (!isDeepStrictEqual(listRoles(exported, inputs), roles))
+    throw new UserError(
+      `${advice}, and export again. The roles would otherwise differ from your playbook's, so nothing was written.`,
+    );
+  return [`Warning: ${advice}, so that fleet-role sees it.`];
+}
+
+function listRoles(inventory: Inventory, inputs: FindInputs): readonly (readonly [name: string, role: string])[] {
+  return declareClusters(inventory, inputs).clusters.flatMap(({ hosts }) =>
+    hosts.map(({ name, role }) => [name, role] as const),
+  );
+}
+
+async function readInventory(files: CommitFiles, sources: readonly string[], inputs: FindInputs): Promise<Inventory> {
+  const own = withExports(files.entries, sources);
+  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
+  const paths = filesToRead(files.entries, [{ path: '', files: own }], playbookDir);
+  const reader = new CommitReader(await files.read(paths), inputs.vaultPassword, paths, inputs.sops);
+  return new Inventory(own, reader, playbookDir, [...files.entries.keys()]);
+}

@@ -1,0 +1,90 @@
+// Ansible reads files that git ignores, and a workflow cannot. techno-tim's README, for example, leaves both
+// ansible.cfg and the real inventory ignored, next to a committed sample. The editing commands therefore read an
+// ignored ansible.cfg to find the real inventory, and stop if that is ignored too.
+
+import { join } from 'shlex';
+import { type CommitFiles, type Entries, type InventorySource, normalizePath } from '../inventory/paths.js';
+import { configPaths, searchRounds } from '../inventory/search-rounds.js';
+import { filesToRead } from '../inventory/variables-files.js';
+import { UserError } from '../messages/errors.js';
+import type { Checkout } from './checkout.js';
+import { plainSecretWarnings } from './unpublished.js';
+
+/** A view of the tree in which one file is added or replaced. */
+export function withFile(files: CommitFiles, path: string, text: string): CommitFiles {
+  const bytes = Buffer.from(text);
+  // Two trees are compared by their object IDs, so this one must differ from that of any committed file.
+  const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` } as const;
+  return {
+    commit: files.commit,
+    entries: new Map(files.entries).set(path, entry),
+    async read(paths) {
+      const contents = new Map(await files.read(paths.filter((each) => each !== path)));
+      return paths.includes(path) ? contents.set(path, bytes) : contents;
+    },
+  };
+}
+
+function entriesOf(paths: readonly string[]): Entries {
+  return new Map(paths.map((path) => [path, { type: 'file', size: 0 }]));
+}
+
+/** Adds each ansible.cfg among the `ignored` paths to the tree. */
+export function withIgnoredConfigs(checkout: Checkout, files: CommitFiles, ignored: readonly string[]): CommitFiles {
+  return configPaths(entriesOf(ignored)).reduce((all, path) => withFile(all, path, checkout.read(path) ?? ''), files);
+}
+
+/** The ignored variables files that apply to an inventory. */
+export function ignoredVariables(
+  { entries }: CommitFiles,
+  source: InventorySource,
+  playbookDir: string | null,
+  ignored: readonly string[],
+): readonly string[] {
+  const applying = filesToRead(new Map([...entriesOf(ignored), ...entries]), [source], playbookDir);
+  const isHiddenOrBackup = (path: string): boolean => /\/\.[^/]*$|~$/.test(path);
+  return ignored.filter((path) => applying.includes(path) && !entries.has(path) && !isHiddenOrBackup(path));
+}
+
+/** @throws UserError if the inventory that is named, or else configured, is on disk but ignored. */
+export async function requireTracked(
+  checkout: Checkout,
+  files: CommitFiles,
+  named: string | null,
+  ignored: readonly string[],
+): Promise<void> {
+  const path = await findIgnoredInventory(checkout, files, named);
+  if (path === undefined) return;
+  const source = { path, files: [checkout.stat(path)?.isDirectory() ? `${path}/hosts` : path] };
+  const paths = [path, ...ignoredVariables(files, source, null, ignored)];
+  const withoutSecrets = paths.filter((each) => plainSecretWarnings(checkout, [each]).length === 0);
+  const lines = [
+    `Your inventory is ${path}, but git ignores it, and fleet-role applies only commits. Nothing was written.`,
+    `If it must stay out of this repository, keep it with its group_vars and host_vars in a private or local git repository, and run ${checkout.command} there.`,
+    ...plainSecretWarnings(checkout, paths),
+  ];
+  if (withoutSecrets.includes(path)) {
+    const what = withoutSecrets.length < paths.length ? 'the files without a secret' : 'it';
+    lines.push(`Otherwise add ${what}, and run ${checkout.command} again:`);
+    lines.push(`  ${join(['git', '-C', checkout.root, 'add', '--force', '--', ...withoutSecrets])}`);
+  } else {
+    lines.push(`Then run ${checkout.command} again.`);
+  }
+  throw new UserError(lines.join('\n'));
+}
+
+async function findIgnoredInventory(
+  checkout: Checkout,
+  files: CommitFiles,
+  named: string | null,
+): Promise<string | undefined> {
+  // `missing` are the inventories that an ansible.cfg names, but that git does not show.
+  const { configured, missing } = searchRounds(files.entries, await files.read(configPaths(files.entries)));
+  if (named === null && configured.length > 0) return undefined;
+  const candidates = named === null ? missing : [named];
+  const isTracked = (path: string): boolean =>
+    [...files.entries.keys()].some((each) => `${each}/`.startsWith(`${path}/`));
+  return candidates
+    .flatMap((each) => normalizePath(each) || [])
+    .find((each) => !isTracked(each) && checkout.stat(each) !== undefined && checkout.isIgnored(each));
+}

@@ -28,7 +28,7 @@ export async function runCommand(
   const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
   switch (options.mode) {
     case 'init': {
-      const { runInit } = await import('./init/init.js');
+      const { runInit } = await import('../init/init.js');
       return runInit(options, context, logger);
     }
     case 'export': {

@@ -1,5 +1,5 @@
 // Words advice for the reader of a workflow run, who has GitHub but may have no terminal. The form is that of the
-// workflow which `init` writes (cli/init/workflow.yml). Its fields stand for inputs of the Action, so the same words
+// workflow which `init` writes (init/workflow/workflow.yml). Its fields stand for inputs of the Action, so the same words
 // help with a workflow that has another form, or none.
 //
 //   fleet-role rejoin n2                the workflow (`mode: rejoin`, `host: n2`)

@@ -2,9 +2,9 @@
 // fork gh would choose the parent. Values go to gh's standard input, since other users can read a process's arguments.
 // Only `gh api` and `gh secret set` are used, which the old versions of gh in Linux distributions have too.
 
-import type { Labels } from '../cli/init/runners.js';
 import { oneLine } from '../hosts/ssh/failures.js';
 import { execute } from '../hosts/ssh/process.js';
+import type { Labels } from '../init/workflow/runners.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
 import { UserError } from '../messages/errors.js';
 

@@ -1,8 +1,8 @@
 import { split } from 'shlex';
 import { expect, test } from 'vitest';
 import { readCommandLine } from '../../src/cli/arguments.js';
-import { isNetwork } from '../../src/cli/init/network.js';
 import { createProgram, optionsOf } from '../../src/cli/program.js';
+import { isNetwork } from '../../src/init/workflow/network.js';
 import { commandNamed } from '../../src/operations/command-properties.js';
 import { readSettings } from '../../src/settings/settings.js';
 

@@ -2,12 +2,12 @@
 // model, and GitHub is the stand-in on a loopback port. Vitest runs this file, because its spies connect them.
 
 import { expect, test } from 'vitest';
-import { inputsOf } from '../cli/init/workflow-inputs.js';
 import { blocks, read } from '../docs/markdown.js';
 import type { Job } from '../docs/on-github.js';
 import { Operator } from '../docs/samples/operator.js';
 import { type ActionEvent, pushEvent } from '../helpers/events.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
+import { inputsOf } from '../init/workflow/workflow-inputs.js';
 import { crashLoop, loseDatastore } from '../model/events.js';
 import { announce, say, showCheckRun, showHosts } from './screen.js';
 

@@ -5,7 +5,6 @@ import { runAction } from '../../src/action/main.js';
 import * as cliModule from '../../src/cli/main.js';
 import * as clientModule from '../../src/github/client.js';
 import { known } from '../../src/state/observed/known.js';
-import { type Form, inputsOf } from '../cli/init/workflow-inputs.js';
 import {
   type ActionEvent,
   environmentOf,
@@ -17,6 +16,7 @@ import {
 import { type CheckRun, GitHubServer } from '../helpers/github-server.js';
 import { type MergeMethod, mergeCommands, testMergeCommand } from '../helpers/merges.js';
 import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
+import { type Form, inputsOf } from '../init/workflow/workflow-inputs.js';
 import { type Hooks, Simulation } from '../model/clients.js';
 import { read } from './markdown.js';
 import type { Session } from './session.js';
@@ -30,7 +30,7 @@ import type { Session } from './session.js';
 
 const { connectGitHub } = clientModule;
 const { clients } = Simulation.prototype;
-const inputsFor = inputsOf(read('src/cli/init/workflow.yml'));
+const inputsFor = inputsOf(read('src/init/workflow/workflow.yml'));
 
 export interface JobOptions extends Hooks {
   /** The job runs in a pod on this node. */

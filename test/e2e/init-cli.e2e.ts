@@ -2,11 +2,11 @@ import { readFile, stat, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { WORKFLOW_PATH } from '../../src/cli/init/workflow.js';
-import { COLLECTION, INI } from '../cli/init/layouts.js';
+import { WORKFLOW_PATH } from '../../src/init/workflow/render-workflow.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { createAgeKey } from '../helpers/sops.js';
 import { ROOT, unwrapped, Workstation } from '../helpers/workstation.js';
+import { COLLECTION, INI } from '../init/layouts.js';
 
 // The init command without a cluster. init.e2e.ts adopts one.
 

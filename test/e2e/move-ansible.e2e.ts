@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { projectOf, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
+import { projectOf, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../init/layouts.js';
 import { draftOf, inventoryOf, LAYOUTS, versionOf } from '../move/layouts.js';
 
 // Ansible itself reads the result of moving each server of each fleet case to each agent, and that of each awkward layout.
@@ -57,7 +57,7 @@ beforeAll(async () => {
   for (const [name, , files] of LAYOUTS)
     for (const version of ['before', 'after'] as const)
       add(name, version, versionOf(files, version), inventoryOf(files));
-  await command('/usr/bin/python3', [join(ROOT, 'test/cli/init/list_inventories.py')], {
+  await command('/usr/bin/python3', [join(ROOT, 'test/init/list_inventories.py')], {
     input: runs.join('\n'),
     env: {
       HOME: root,

@@ -2,10 +2,10 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as ansible from '../../src/export/ansible.js';
 import { parseListing } from '../../src/export/listing.js';
-import { writeFiles } from '../cli/init/layouts.js';
 import { flat, INVENTORY } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
 import type { Files } from '../helpers/edits.js';
+import { writeFiles } from '../init/layouts.js';
 import { fleetOf } from '../model/run.js';
 import { exportIn } from './run.js';
 

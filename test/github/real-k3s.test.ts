@@ -8,10 +8,10 @@ import { parse } from 'yaml';
 import { minorReleaseOf } from '../../src/fleet/k3s-version.js';
 import { describeUncheckedRelease } from '../../src/fleet/upgrade/known-issues.js';
 import { checkUpgradePath } from '../../src/fleet/upgrade/upgrade-path.js';
-import { evaluate } from '../cli/init/workflow-inputs.js';
 import { blocks, read } from '../docs/markdown.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
+import { evaluate } from '../init/workflow/workflow-inputs.js';
 
 const SCRIPT = fileURLToPath(new URL('../../.github/real-k3s/download.sh', import.meta.url));
 const VERSION = 'v1.34.1+k3s1';

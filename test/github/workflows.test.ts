@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { evaluate } from '../cli/init/workflow-inputs.js';
 import { tryCommand } from '../helpers/command.js';
 import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { actionProblems, workflowProblems } from '../helpers/workflow-schema.js';
+import { evaluate } from '../init/workflow/workflow-inputs.js';
 
 // These tests start external programs, which can be slow under load.
 vi.setConfig({ testTimeout: 60_000 });

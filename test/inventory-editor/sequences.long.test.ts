@@ -2,11 +2,11 @@ import { globSync, readFileSync, rmSync } from 'node:fs';
 import { relative } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { planVariables } from '../../src/cli/init/variables.js';
 import { allHosts } from '../../src/fleet/fleet.js';
-import { LAYOUTS as INIT_LAYOUTS, projectOf, writeFiles } from '../cli/init/layouts.js';
+import { planVariables } from '../../src/init/inventory/variables.js';
 import { propertyRuns } from '../helpers/property-runs.js';
 import { temporaryFolder } from '../helpers/temporary.js';
+import { LAYOUTS as INIT_LAYOUTS, projectOf, writeFiles } from '../init/layouts.js';
 import { draftOf, inventoryOf, LAYOUTS, versionOf } from '../move/layouts.js';
 
 // Each command must accept what the others have written, in any order.

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { COLLECTION, INI, VAULT_FILE, writeFiles } from '../cli/init/layouts.js';
 import { flat, INVENTORY } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
+import { COLLECTION, INI, VAULT_FILE, writeFiles } from '../init/layouts.js';
 import { fleetOf } from '../model/run.js';
 
 const INIT = 'init --yes --no-observe --network terminal';

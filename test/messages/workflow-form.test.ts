@@ -3,12 +3,12 @@ import { workflowUrls } from '../../src/github/urls.js';
 import { commandFor, OPTION_NAMES, optionToChange, optionValue } from '../../src/messages/option-names.js';
 import { MODES } from '../../src/operations/command-properties.js';
 import { APPLY, formatActionCommands, git, quoteCommands, type RemedyAction } from '../../src/operations/remedy.js';
-import { fieldsOf, inputsOf } from '../cli/init/workflow-inputs.js';
 import { read } from '../docs/markdown.js';
 import { FORM_URL, useWorkflowWording } from '../helpers/front-end.js';
 import { readForm } from '../helpers/read-advice.js';
+import { fieldsOf, inputsOf } from '../init/workflow/workflow-inputs.js';
 
-const workflow = read('src/cli/init/workflow.yml');
+const workflow = read('src/init/workflow/workflow.yml');
 const fields = fieldsOf(workflow);
 const inputsFor = inputsOf(workflow);
 

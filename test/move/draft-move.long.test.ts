@@ -5,10 +5,10 @@ import { Checkout } from '../../src/inventory-editor/checkout.js';
 import { readProject } from '../../src/inventory-editor/project.js';
 import { diffBlocks } from '../../src/move/display.js';
 import { inheritanceWarnings } from '../../src/move/keep-settings.js';
-import { VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import type { Files } from '../helpers/edits.js';
 import { temporaryFolder } from '../helpers/temporary.js';
+import { VAULT_PASSWORD, writeFiles } from '../init/layouts.js';
 import { draftOf, inventoryOf, LAYOUTS, versionOf } from './layouts.js';
 
 const INI = '[server]\nn1\nn2\nn3\n[agent]\nn4\n';

@@ -2,8 +2,8 @@ import type { Draft } from '../../src/inventory-editor/draft.js';
 import type { Project } from '../../src/inventory-editor/project.js';
 import { draftMove } from '../../src/move/draft-move.js';
 import { resolveMove } from '../../src/move/request.js';
-import { VAULT_FILE } from '../cli/init/layouts.js';
 import type { Files } from '../helpers/edits.js';
+import { VAULT_FILE } from '../init/layouts.js';
 
 /** `words` are those after `fleet-role move`. */
 export async function draftOf(project: Project, words: string): Promise<Draft> {

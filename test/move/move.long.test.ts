@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, lstatSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { writeFiles } from '../cli/init/layouts.js';
 import { flat, INVENTORY, MOVE } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
+import { writeFiles } from '../init/layouts.js';
 import { fleetOf } from '../model/run.js';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -40,7 +40,7 @@ testPage(PAGE, async (operator) => {
 
 /** The workflow from `init`, with the page's inputs for this command. */
 function workflowWith(command: string): string {
-  const workflow = parse(read('src/cli/init/workflow.yml'));
+  const workflow = parse(read('src/init/workflow/workflow.yml'));
   const inputs = blocks('yaml', read(PAGE))[0].replace('COMMAND', () => command);
   Object.assign(workflow.jobs.hosts.steps.at(-1).with, parse(inputs));
   return stringify(workflow, { lineWidth: 0 });

@@ -2,10 +2,10 @@
 // because this is only a sample: test/e2e/init-github.e2e.ts tests the steps with the real gh and sshd.
 
 import { vi } from 'vitest';
-import * as authorizedKeys from '../../../src/cli/init/authorized-keys.js';
-import * as knownHosts from '../../../src/cli/init/known-hosts.js';
-import * as workflowKey from '../../../src/cli/init/workflow-key.js';
-import * as workflowRuns from '../../../src/cli/init/workflow-runs.js';
+import * as authorizedKeys from '../../../src/init/access/authorized-keys.js';
+import * as knownHosts from '../../../src/init/access/known-hosts.js';
+import * as workflowKey from '../../../src/init/access/workflow-key.js';
+import * as workflowRuns from '../../../src/init/pull-request/workflow-runs.js';
 import { GitHubRepository } from '../../../src/workstation/github-cli.js';
 import type { Session } from '../session.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inputsOf } from '../../cli/init/workflow-inputs.js';
 import { readmeWorkflows } from '../../helpers/readme-workflows.js';
+import { inputsOf } from '../../init/workflow/workflow-inputs.js';
 import { loseDatastore } from '../../model/events.js';
 import { blocks, read } from '../markdown.js';
 import { commitAsPrinted, Operator, testPage } from './operator.js';

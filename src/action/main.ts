@@ -12,7 +12,7 @@ export async function runAction(): Promise<number> {
   setManualRoot(actionFilesUrl(process.env) ?? releaseFilesUrl() ?? '');
   setWorkflow(readWorkflow());
   const secretFiles: string[] = [];
-  const { invoke } = await import('../commands/shared/invoke.js');
+  const { invoke } = await import('../commands/invocation/invoke.js');
   return invoke({
     readInput: core.getInput,
     onSecretFiles(paths) {

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
+import { type FrontEnd, invoke } from '../commands/invocation/invoke.js';
 import type { Logger } from '../messages/logger.js';
 import { removeDirectory } from '../system/remove-directory.js';
 import type { Options } from '../workstation/options.js';

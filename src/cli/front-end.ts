@@ -1,8 +1,8 @@
 // Gives a command what the Action gets from its workflow: the inputs. On a workstation, they come from the options, the
 // environment, ansible.cfg, files and password prompts.
 
-import type { FrontEnd } from '../commands/shared/invoke.js';
-import type { Operator } from '../commands/shared/io.js';
+import type { FrontEnd } from '../commands/invocation/invoke.js';
+import type { Operator } from '../commands/invocation/io.js';
 import type { Logger } from '../messages/logger.js';
 import { commandNamed, needsHosts } from '../operations/command-properties.js';
 import type { Output } from '../terminal/output.js';

@@ -1,6 +1,6 @@
 // Prepares the terminal for a parsed command line, and dispatches to the command.
 
-import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
+import { type FrontEnd, invoke } from '../commands/invocation/invoke.js';
 import type { Logger } from '../messages/logger.js';
 import { planToJson } from '../report/formats/plan-json.js';
 import { createOutput, reserveStdout } from '../terminal/output.js';

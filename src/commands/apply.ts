@@ -9,11 +9,11 @@
 // `planApply` decides the steps, or `planStopManaging` if the commit disables fleet-role.
 
 import type { RunReport } from '../report/run-report.js';
-import { withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import type { CommandContext } from './shared/context.js';
-import { reconcileFleet } from './shared/reconcile-fleet.js';
-import { applyAndUpgrade, upgradesAnyCluster } from './shared/upgrade-after-apply.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { withClients } from './execution/clients.js';
+import { reconcileFleet } from './execution/reconcile-fleet.js';
+import type { CommandContext } from './invocation/context.js';
+import { applyAndUpgrade, upgradesAnyCluster } from './maintenance/upgrade-after-apply.js';
 
 export async function apply(context: CommandContext): Promise<RunReport> {
   await checkSource(context);

@@ -8,11 +8,11 @@
 // `planDrain` decides the steps. `fleet-role uncordon` returns the node to service.
 
 import type { RunReport } from '../report/run-report.js';
-import { withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import type { CommandContext } from './shared/context.js';
-import { reconcileFleet } from './shared/reconcile-fleet.js';
-import { selectForNodeOperation } from './shared/select-clusters.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { withClients } from './execution/clients.js';
+import { reconcileFleet } from './execution/reconcile-fleet.js';
+import type { CommandContext } from './invocation/context.js';
+import { selectForNodeOperation } from './invocation/select-clusters.js';
 
 export async function drain(request: CommandContext): Promise<RunReport> {
   const context = selectForNodeOperation(request);

@@ -15,10 +15,10 @@ import { checkDrift } from '../reconcile/drift/check-drift.js';
 import { confirmDrift } from '../reconcile/drift/confirm-drift.js';
 import type { RunReport } from '../report/run-report.js';
 import { valueOr } from '../state/observed/known.js';
-import { type FleetAccess, withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import type { CommandContext } from './shared/context.js';
-import { measureAndPlan } from './shared/measure-and-plan.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { type FleetAccess, withClients } from './execution/clients.js';
+import { measureAndPlan } from './execution/measure-and-plan.js';
+import type { CommandContext } from './invocation/context.js';
 
 /** The job that applies a merge needs about this long to get a runner and take the lock. */
 const APPLY_START_SECONDS = 60;

@@ -8,9 +8,9 @@
 
 import { explainHost } from '../fleet/explain.js';
 import type { RunReport } from '../report/run-report.js';
-import type { CommandContext } from './shared/context.js';
-import { planMerge } from './shared/plan-merge.js';
-import { requireHost } from './shared/select-clusters.js';
+import type { CommandContext } from './invocation/context.js';
+import { requireHost } from './invocation/select-clusters.js';
+import { planMerge } from './merge-prediction/plan-merge.js';
 
 export async function explain(context: CommandContext): Promise<RunReport> {
   requireHost(context);

@@ -13,10 +13,10 @@ import type { Assessment } from '../reconcile/assess/assess.js';
 import type { Clients } from '../reconcile/clients.js';
 import { planUpgradeWithPreflight, planWithPreflight } from '../reconcile/preflight/run-checks.js';
 import type { RunReport } from '../report/run-report.js';
-import { withClients } from './shared/clients.js';
-import type { CommandContext } from './shared/context.js';
-import { measureAndPlan } from './shared/measure-and-plan.js';
-import { planMerge, readMerge } from './shared/plan-merge.js';
+import { withClients } from './execution/clients.js';
+import { measureAndPlan } from './execution/measure-and-plan.js';
+import type { CommandContext } from './invocation/context.js';
+import { planMerge, readMerge } from './merge-prediction/plan-merge.js';
 
 export async function plan(context: CommandContext): Promise<RunReport> {
   if (!context.event.contactsHosts) return planMerge(context);

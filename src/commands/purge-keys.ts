@@ -14,12 +14,12 @@ import { commandFor } from '../messages/option-names.js';
 import type { PlanInput } from '../plan/inputs/plan-inputs.js';
 import { assessPurge, executePurge, type PurgeOptions } from '../reconcile/purge-keys.js';
 import type { RunReport } from '../report/run-report.js';
-import { withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './shared/confirm-destructive.js';
-import { type CommandContext, createPreview, createReport } from './shared/context.js';
-import { adviseRetry, describeRepeat, toFailure } from './shared/failures.js';
-import { findClusterOfHost } from './shared/select-clusters.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './confirmation/confirm-destructive.js';
+import { withClients } from './execution/clients.js';
+import { adviseRetry, describeRepeat, toFailure } from './execution/failures.js';
+import { type CommandContext, createPreview, createReport } from './invocation/context.js';
+import { findClusterOfHost } from './invocation/select-clusters.js';
 
 export async function purgeKeys(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;

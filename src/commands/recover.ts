@@ -32,12 +32,12 @@ import { toTerminal } from '../report/formats/terminal.js';
 import type { Failure, RunReport } from '../report/run-report.js';
 import { SAME_COMMAND } from '../report/summary/unfinished-run.js';
 import type { Settings } from '../settings/settings.js';
-import { withClients } from './shared/clients.js';
-import { checkSource, describeRiskOfRecording } from './shared/commit-checks.js';
-import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './shared/confirm-destructive.js';
-import { type CommandContext, createPreview, createReport } from './shared/context.js';
-import { adviseRetry, toFailure } from './shared/failures.js';
-import { findClusterOfHost } from './shared/select-clusters.js';
+import { checkSource, describeRiskOfRecording } from './commit-checks/local-commit.js';
+import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './confirmation/confirm-destructive.js';
+import { withClients } from './execution/clients.js';
+import { adviseRetry, toFailure } from './execution/failures.js';
+import { type CommandContext, createPreview, createReport } from './invocation/context.js';
+import { findClusterOfHost } from './invocation/select-clusters.js';
 
 export async function recover(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;

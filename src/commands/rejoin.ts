@@ -10,11 +10,11 @@
 
 import { UserError } from '../messages/errors.js';
 import type { RunReport } from '../report/run-report.js';
-import { withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import type { CommandContext } from './shared/context.js';
-import { reconcileFleet } from './shared/reconcile-fleet.js';
-import { listClustersOfHost, requireHost } from './shared/select-clusters.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { withClients } from './execution/clients.js';
+import { reconcileFleet } from './execution/reconcile-fleet.js';
+import type { CommandContext } from './invocation/context.js';
+import { listClustersOfHost, requireHost } from './invocation/select-clusters.js';
 
 export async function rejoin(request: CommandContext): Promise<RunReport> {
   requireHost(request);

@@ -12,12 +12,12 @@ import { optionNamed } from '../messages/option-names.js';
 import { type Assessment, factsOf } from '../reconcile/assess/assess.js';
 import type { RunReport } from '../report/run-report.js';
 import { currentMaintenance } from '../state/restart/maintenance-progress.js';
-import { withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import type { CommandContext } from './shared/context.js';
-import { reconcileFleet } from './shared/reconcile-fleet.js';
-import { prepareOperatorCommand, withMaintenanceRequest } from './shared/restart-and-upgrade.js';
-import { selectForNodeOperation } from './shared/select-clusters.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { withClients } from './execution/clients.js';
+import { reconcileFleet } from './execution/reconcile-fleet.js';
+import type { CommandContext } from './invocation/context.js';
+import { selectForNodeOperation } from './invocation/select-clusters.js';
+import { prepareOperatorCommand, withMaintenanceRequest } from './maintenance/restart-and-upgrade.js';
 
 export async function restart(request: CommandContext): Promise<RunReport> {
   const context = await withMaintenanceRequest('restart', selectForNodeOperation(request));

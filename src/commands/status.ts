@@ -13,8 +13,8 @@ import type { Clients } from '../reconcile/clients.js';
 import { readStatus } from '../reconcile/status/read-status.js';
 import type { RunReport } from '../report/run-report.js';
 import type { ClusterStatus } from '../status/status-json.js';
-import { withClients } from './shared/clients.js';
-import { type CommandContext, createReport } from './shared/context.js';
+import { withClients } from './execution/clients.js';
+import { type CommandContext, createReport } from './invocation/context.js';
 
 /** `init` passes `onAssessed`, which receives each cluster's observation, to compare it with the inventory. */
 export function status(context: CommandContext, onAssessed?: (assessment: Assessment) => void): Promise<RunReport> {

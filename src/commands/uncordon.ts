@@ -10,11 +10,11 @@
 import type { Assessment } from '../reconcile/assess/assess.js';
 import { awaitBoot, findBootingHost } from '../reconcile/uncordon.js';
 import type { RunReport } from '../report/run-report.js';
-import { type FleetAccess, withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import type { CommandContext } from './shared/context.js';
-import { reconcileFleet } from './shared/reconcile-fleet.js';
-import { selectForNodeOperation } from './shared/select-clusters.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { type FleetAccess, withClients } from './execution/clients.js';
+import { reconcileFleet } from './execution/reconcile-fleet.js';
+import type { CommandContext } from './invocation/context.js';
+import { selectForNodeOperation } from './invocation/select-clusters.js';
 
 export async function uncordon(request: CommandContext): Promise<RunReport> {
   const context = selectForNodeOperation(request);

@@ -9,12 +9,12 @@
 // With `abandon`, it ends an unfinished upgrade instead. `planMaintenance` decides the steps.
 
 import type { RunReport } from '../report/run-report.js';
-import { withClients } from './shared/clients.js';
-import { checkSource } from './shared/commit-checks.js';
-import type { CommandContext } from './shared/context.js';
-import { reconcileFleet } from './shared/reconcile-fleet.js';
-import { prepareOperatorCommand, withMaintenanceRequest } from './shared/restart-and-upgrade.js';
-import { selectForNodeOperation } from './shared/select-clusters.js';
+import { checkSource } from './commit-checks/local-commit.js';
+import { withClients } from './execution/clients.js';
+import { reconcileFleet } from './execution/reconcile-fleet.js';
+import type { CommandContext } from './invocation/context.js';
+import { selectForNodeOperation } from './invocation/select-clusters.js';
+import { prepareOperatorCommand, withMaintenanceRequest } from './maintenance/restart-and-upgrade.js';
 
 export async function upgrade(request: CommandContext): Promise<RunReport> {
   const context = await withMaintenanceRequest('upgrade', selectForNodeOperation(request));

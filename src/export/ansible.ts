@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { join as shellWords } from 'shlex';
-import { INTERRUPTS } from '../commands/shared/io.js';
+import { INTERRUPTS } from '../commands/invocation/io.js';
 import { UserError } from '../messages/errors.js';
 import { type Listing, parseListing } from './listing.js';
 

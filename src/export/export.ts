@@ -2,7 +2,7 @@
 // plugin or script. This command runs them through Ansible, and writes their hosts, groups and addresses to a file
 // beside each one, for the operator to commit.
 
-import type { FrontEnd } from '../commands/shared/invoke.js';
+import type { FrontEnd } from '../commands/invocation/invoke.js';
 import type { CommitFiles } from '../inventory/paths.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { requireTracked, withIgnoredConfigs } from '../inventory-editor/ignored-files.js';

@@ -5,9 +5,9 @@
 // later runs need not infer that from their names.
 
 import { join } from 'node:path';
-import type { FrontEnd } from '../commands/shared/invoke.js';
-import { audienceOf } from '../commands/shared/io.js';
-import { Progress } from '../commands/shared/progress.js';
+import type { FrontEnd } from '../commands/invocation/invoke.js';
+import { audienceOf } from '../commands/invocation/io.js';
+import { Progress } from '../commands/progress/progress.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { filesWithVariables } from '../inventory-editor/group-all.js';

@@ -1,4 +1,4 @@
-import { INTERRUPTS } from '../commands/shared/io.js';
+import { INTERRUPTS } from '../commands/invocation/io.js';
 import { UserError } from '../messages/errors.js';
 
 export const CANCELLED = 'Cancelled. To continue, run this again.';

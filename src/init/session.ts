@@ -1,4 +1,4 @@
-import type { Progress } from '../commands/shared/progress.js';
+import type { Progress } from '../commands/progress/progress.js';
 import type { Workspace } from '../inventory-editor/workspace.js';
 import type { Options } from '../workstation/options.js';
 import type { Questions } from './questions.js';

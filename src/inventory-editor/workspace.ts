@@ -3,8 +3,8 @@
 
 import { tmpdir } from 'node:os';
 import { basename, dirname } from 'node:path';
-import { withRepository } from '../commands/shared/dispatch.js';
-import { audienceOf, type Io, type Operator } from '../commands/shared/io.js';
+import { withRepository } from '../commands/invocation/dispatch.js';
+import { audienceOf, type Io, type Operator } from '../commands/invocation/io.js';
 import type { FindInputs } from '../fleet/read-fleet.js';
 import { locate } from '../git/location.js';
 import type { Repository } from '../git/repository.js';

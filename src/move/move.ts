@@ -2,10 +2,10 @@
 // contacts no host: the roles change when the edit is committed and applied.
 
 import { join } from 'shlex';
-import { createContext } from '../commands/shared/context.js';
-import type { FrontEnd } from '../commands/shared/invoke.js';
-import { audienceOf } from '../commands/shared/io.js';
-import { planMerge } from '../commands/shared/plan-merge.js';
+import { createContext } from '../commands/invocation/context.js';
+import type { FrontEnd } from '../commands/invocation/invoke.js';
+import { audienceOf } from '../commands/invocation/io.js';
+import { planMerge } from '../commands/merge-prediction/plan-merge.js';
 import { localRun } from '../github/events.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { readWorkspaceProject, type Workspace, withWorkspace, withWorkTree } from '../inventory-editor/workspace.js';

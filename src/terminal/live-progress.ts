@@ -1,6 +1,6 @@
 import ora, { type Ora } from 'ora';
-import type { Activity, ProgressView } from '../commands/shared/progress.js';
-import { createWaitLog } from '../commands/shared/progress-log.js';
+import type { Activity, ProgressView } from '../commands/progress/progress.js';
+import { createWaitLog } from '../commands/progress/progress-log.js';
 import type { Logger } from '../messages/logger.js';
 import { wrap } from '../report/formats/paragraph.js';
 import { formatDuration } from '../text/time.js';

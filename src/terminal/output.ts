@@ -1,9 +1,9 @@
 // What a command shows on a terminal. By default, that is a short plan, a line for each phase as it finishes, and a
 // short report. With --verbose, it is the log of every step and the whole report, as in a workflow.
 
-import type { FrontEnd } from '../commands/shared/invoke.js';
-import type { Operator } from '../commands/shared/io.js';
-import type { ProgressView } from '../commands/shared/progress.js';
+import type { FrontEnd } from '../commands/invocation/invoke.js';
+import type { Operator } from '../commands/invocation/io.js';
+import type { ProgressView } from '../commands/progress/progress.js';
 import { isOnRunner, terminalOptions } from '../github/logger.js';
 import type { Logger } from '../messages/logger.js';
 import { COMMANDS } from '../operations/command-properties.js';

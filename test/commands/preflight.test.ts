@@ -1,8 +1,8 @@
 import { rm } from 'node:fs/promises';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import * as clusterModule from '../../src/cluster/cluster.js';
-import { run } from '../../src/commands/shared/dispatch.js';
-import type { Io } from '../../src/commands/shared/io.js';
+import { run } from '../../src/commands/invocation/dispatch.js';
+import type { Io } from '../../src/commands/invocation/io.js';
 import { type RunContext, readEvent } from '../../src/github/events.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
 import { buildDocument } from '../../src/report/document.js';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import * as clusterModule from '../../src/cluster/cluster.js';
-import { run } from '../../src/commands/shared/dispatch.js';
+import { run } from '../../src/commands/invocation/dispatch.js';
 import { connectGitHub } from '../../src/github/client.js';
 import { type RunContext, readEvent } from '../../src/github/events.js';
 import { findReview, type ReviewQuery } from '../../src/github/reviewed-plan.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 import { runCli } from '../../src/cli/main.js';
 import * as clusterModule from '../../src/cluster/cluster.js';
-import { INTERRUPTS } from '../../src/commands/shared/io.js';
+import { INTERRUPTS } from '../../src/commands/invocation/io.js';
 import * as loggerModule from '../../src/github/logger.js';
 import * as releaseModule from '../../src/github/own-release.js';
 import * as hostsModule from '../../src/hosts/hosts.js';

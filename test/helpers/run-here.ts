@@ -1,5 +1,5 @@
 import { rm } from 'node:fs/promises';
-import { run } from '../../src/commands/shared/dispatch.js';
+import { run } from '../../src/commands/invocation/dispatch.js';
 import { readEvent } from '../../src/github/events.js';
 import { planToJson } from '../../src/report/formats/plan-json.js';
 import type { RunReport } from '../../src/report/run-report.js';

@@ -1,4 +1,4 @@
-import { applyAndUpgrade } from '../../src/commands/shared/upgrade-after-apply.js';
+import { applyAndUpgrade } from '../../src/commands/maintenance/upgrade-after-apply.js';
 import { type Assessment, assess } from '../../src/reconcile/assess/assess.js';
 import type { ApplyOptions, ApplyResult } from '../../src/reconcile/executor/apply-options.js';
 import { readSettings } from '../../src/settings/settings.js';

@@ -1,10 +1,10 @@
 // What a run on the model is asked to do. Tests are not type-checked, so a request that was written out here would lack
 // each field that the product gains. The commands' own constructors build them instead.
 
+import { createIntent } from '../../src/commands/invocation/context.js';
+import type { Io } from '../../src/commands/invocation/io.js';
+import { createMaintenanceRequest } from '../../src/commands/maintenance/restart-and-upgrade.js';
 import { createRecoveryOptions } from '../../src/commands/recover.js';
-import { createIntent } from '../../src/commands/shared/context.js';
-import type { Io } from '../../src/commands/shared/io.js';
-import { createMaintenanceRequest } from '../../src/commands/shared/restart-and-upgrade.js';
 import type { MaintenanceMode } from '../../src/operations/restart-record.js';
 import type { RecoveryOptions } from '../../src/reconcile/recovery/gather-evidence.js';
 import { readSettings, type Settings } from '../../src/settings/settings.js';

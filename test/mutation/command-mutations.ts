@@ -411,7 +411,7 @@ const REWINDS_AND_AGE: readonly Mutation[] = [
   },
   {
     name: 'observation age: commands notice no sleep',
-    file: 'src/commands/shared/clients.ts',
+    file: 'src/commands/execution/clients.ts',
     from: 'clock: Date.now, timeAsleep,',
     to: 'clock: Date.now,',
     test: observerTest('a command notices the sleep'),
@@ -505,7 +505,7 @@ const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
   },
 ];
 
-const recordTest = (name: string) => ({ file: 'test/commands/state-record.long.test.ts', name });
+const recordTest = (name: string) => ({ file: 'test/commands/merge-prediction/state-record.long.test.ts', name });
 
 const SETUP_AND_REVIEW: readonly Mutation[] = [
   {

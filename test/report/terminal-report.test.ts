@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { toFailure } from '../../src/commands/shared/failures.js';
-import { Progress } from '../../src/commands/shared/progress.js';
+import { toFailure } from '../../src/commands/execution/failures.js';
+import { Progress } from '../../src/commands/progress/progress.js';
 import type { Logger } from '../../src/messages/logger.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { toTerminal } from '../../src/report/formats/terminal.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { adviseRetry, toFailure } from '../../src/commands/shared/failures.js';
+import { adviseRetry, toFailure } from '../../src/commands/execution/failures.js';
 import { checkRunOutput } from '../../src/github/publish.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { describePurpose } from '../../src/report/summary/purpose.js';

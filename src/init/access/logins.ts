@@ -8,7 +8,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import pLimit from 'p-limit';
-import type { Io } from '../../commands/shared/io.js';
+import type { Io } from '../../commands/invocation/io.js';
 import { allHosts, type Fleet, type Host, type HostConnection } from '../../fleet/fleet.js';
 import { mergeByVariable } from '../../fleet/topology/connection-warnings.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';

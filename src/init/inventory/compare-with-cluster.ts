@@ -1,9 +1,9 @@
 // Before it writes anything, init can compare the inventory with the running clusters. That also tests SSH and sudo.
 
-import { withConfidentialOutput } from '../../commands/shared/confidential-output.js';
-import { type CommandContext, createContext } from '../../commands/shared/context.js';
-import type { Io } from '../../commands/shared/io.js';
-import type { Progress } from '../../commands/shared/progress.js';
+import { withConfidentialOutput } from '../../commands/invocation/confidential-output.js';
+import { type CommandContext, createContext } from '../../commands/invocation/context.js';
+import type { Io } from '../../commands/invocation/io.js';
+import type { Progress } from '../../commands/progress/progress.js';
 import { status } from '../../commands/status.js';
 import { allHosts, type Cluster } from '../../fleet/fleet.js';
 import { parseJoinUrl } from '../../fleet/join-urls.js';

@@ -1,6 +1,6 @@
 import { expect, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
-import * as commandModule from '../../../src/commands/shared/restart-operator-command.js';
+import * as commandModule from '../../../src/commands/maintenance/restart-operator-command.js';
 import { OK } from '../../../src/operations/step-result.js';
 import { guideRecipe, guideRecipeInputs } from '../../helpers/playbooks.js';
 import type { Simulation } from '../../model/clients.js';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { Progress } from '../../../src/commands/shared/progress.js';
+import { Progress } from '../../../src/commands/progress/progress.js';
 import * as assessModule from '../../../src/reconcile/assess/assess.js';
 import { adopted } from '../../commands/five-hosts.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { limitToConfirmed } from '../../../src/commands/shared/confirmation.js';
+import { limitToConfirmed } from '../../../src/commands/confirmation/confirm-plans.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import { applyToModel } from '../../model/apply.js';
 import { advance } from '../../model/clients.js';

@@ -1,6 +1,6 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
-import { adviseRetry, toFailure } from '../../../src/commands/shared/failures.js';
+import { adviseRetry, toFailure } from '../../../src/commands/execution/failures.js';
 import { checkRunOutput } from '../../../src/github/publish.js';
 import type { Note } from '../../../src/operations/refusal.js';
 import type { Goal } from '../../../src/plan/outline/goals.js';

@@ -17,9 +17,9 @@ import { applyCluster } from '../../reconcile/executor/execute.js';
 import { isFullyBlocked, planWithPreflight } from '../../reconcile/preflight/run-checks.js';
 import type { RunReport } from '../../report/run-report.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
+import { confirmPlans, limitToConfirmed } from '../confirmation/confirm-plans.js';
+import { type CommandContext, createReport } from '../invocation/context.js';
 import type { FleetAccess } from './clients.js';
-import { confirmPlans, limitToConfirmed } from './confirmation.js';
-import { type CommandContext, createReport } from './context.js';
 import { adviseRetry, describeRepeat, toFailure } from './failures.js';
 
 /** How the commands differ in going through the clusters. */

@@ -11,7 +11,7 @@ import type { ClusterPlan, Plan } from '../../plan/plan.js';
 import type { RunReport } from '../../report/run-report.js';
 import type { Settings } from '../../settings/settings.js';
 import type { Intent } from '../../state/cluster-state.js';
-import { type CommitRules, chooseCommitRules } from './commit-rules.js';
+import { type CommitRules, chooseCommitRules } from '../commit-checks/workflow-commit.js';
 import { audienceOf, type Io } from './io.js';
 
 /** The input of every command: the request, and the fleet as declared at the base and head commits. */

@@ -7,7 +7,7 @@ import type { Fleets } from '../../loading/read-fleets.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { AssessOptions } from '../../reconcile/assess/assess.js';
 import type { Settings } from '../../settings/settings.js';
-import type { Io } from './io.js';
+import type { Io } from '../invocation/io.js';
 
 export type CommitRules = Pick<AssessOptions, 'mayBeSuperseded' | 'reviewRequirement'>;
 

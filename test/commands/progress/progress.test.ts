@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { toFailure } from '../../../src/commands/shared/failures.js';
-import { type Activity, Progress, type ProgressView } from '../../../src/commands/shared/progress.js';
-import { createStepLog } from '../../../src/commands/shared/progress-log.js';
+import { toFailure } from '../../../src/commands/execution/failures.js';
+import { type Activity, Progress, type ProgressView } from '../../../src/commands/progress/progress.js';
+import { createStepLog } from '../../../src/commands/progress/progress-log.js';
 import type { Logger } from '../../../src/messages/logger.js';
 import type { ClusterPlan } from '../../../src/plan/plan.js';
 import type { RunReport } from '../../../src/report/run-report.js';

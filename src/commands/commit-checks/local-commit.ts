@@ -5,7 +5,7 @@ import { UserError } from '../../messages/errors.js';
 import { commandNamed } from '../../operations/command-properties.js';
 import { RUN_POLICIES } from '../../reconcile/executor/run-policy.js';
 import { formatList } from '../../text/lists.js';
-import type { CommandContext } from './context.js';
+import type { CommandContext } from '../invocation/context.js';
 
 /** The commit that a local run applies, such as `commit 3edd13fc2fda (main)`. */
 export async function describeSource({ fleets, repository, settings }: CommandContext): Promise<string> {

@@ -18,8 +18,8 @@ import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork } from '../../state/observed/last-applied-record.js';
 import { rejoinTarget } from '../../state/run-kind.js';
 import { formatList } from '../../text/lists.js';
-import { describeRiskOfRecording, describeSource, recordsCommit } from './commit-checks.js';
-import { type CommandContext, createPreview } from './context.js';
+import { describeRiskOfRecording, describeSource, recordsCommit } from '../commit-checks/local-commit.js';
+import { type CommandContext, createPreview } from '../invocation/context.js';
 
 /**
  * Asks for confirmation if there is an operator to ask. Returns false if the plans would write nothing. `shown` are the

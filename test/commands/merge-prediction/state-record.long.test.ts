@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { minis } from '../docs/samples/operator.js';
-import { loseDatastore, onSqlite, powerOff, reconnect, startEngine, stopEngine } from '../model/events.js';
+import { minis } from '../../docs/samples/operator.js';
+import { loseDatastore, onSqlite, powerOff, reconnect, startEngine, stopEngine } from '../../model/events.js';
 import {
   FIX,
   failing,
@@ -15,7 +15,7 @@ import {
   textOf,
   type UpgradingOwner,
   upgradingOwner,
-} from './upgrading-owner.js';
+} from '../upgrading-owner.js';
 
 // The check of a pull request starts from what the last run has seen.
 

@@ -13,9 +13,9 @@ import { type Assessment, factsOf, planAssessed } from '../../reconcile/assess/a
 import { isFullyBlocked, planUpgradeWithPreflight } from '../../reconcile/preflight/run-checks.js';
 import type { RunReport } from '../../report/run-report.js';
 import { isInterrupted } from '../../report/summary/unfinished-run.js';
-import type { FleetAccess } from './clients.js';
-import type { CommandContext } from './context.js';
-import { holdBack, reconcileFleet } from './reconcile-fleet.js';
+import type { FleetAccess } from '../execution/clients.js';
+import { holdBack, reconcileFleet } from '../execution/reconcile-fleet.js';
+import type { CommandContext } from '../invocation/context.js';
 
 /** The plan of each cluster's upgrade, by the cluster's name. Null if a refusal of the apply leaves it unknown. */
 type Upgrades = ReadonlyMap<string, ClusterPlan | null>;

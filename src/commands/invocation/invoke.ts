@@ -22,11 +22,11 @@ import type { Verdict } from '../../report/verdict.js';
 import { deprecationNotices } from '../../settings/deprecated-inputs.js';
 import { listSecretInputs, readSettings } from '../../settings/settings.js';
 import type { ClusterState } from '../../state/cluster-state.js';
+import { Progress, type ProgressView } from '../progress/progress.js';
+import { createStepLog } from '../progress/progress-log.js';
 import { run } from './dispatch.js';
 import { followDrift } from './follow-drift.js';
 import { INTERRUPTS, type Io, type Operator } from './io.js';
-import { Progress, type ProgressView } from './progress.js';
-import { createStepLog } from './progress-log.js';
 
 /** The interface that the Action and the CLI implement. */
 export interface FrontEnd {

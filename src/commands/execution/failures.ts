@@ -4,7 +4,7 @@ import type { RunFailure } from '../../reconcile/executor/ending.js';
 import type { Failure } from '../../report/run-report.js';
 import { describeStep } from '../../report/step-descriptions.js';
 import { SAME_COMMAND } from '../../report/summary/unfinished-run.js';
-import type { CommandContext } from './context.js';
+import type { CommandContext } from '../invocation/context.js';
 
 /** `repeat` is what the operator has to run, as `describeRepeat` words it. */
 export function adviseRetry(repeat: string): string {

@@ -5,8 +5,8 @@ import { optionNamed, optionNoun, optionValue } from '../../messages/option-name
 import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { RunReport } from '../../report/run-report.js';
-import type { CommandContext } from './context.js';
-import type { Io } from './io.js';
+import type { CommandContext } from '../invocation/context.js';
+import type { Io } from '../invocation/io.js';
 
 /** @throws UserError unless fleet-role manages the cluster, and `confirm` names it or is not set. */
 export function requireManagedAndNamed({ settings: { host, confirm } }: CommandContext, { desired }: PlanInput): void {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { type Job, OnGitHub } from '../docs/on-github.js';
-import { adopted, MACS, unadopted } from '../docs/samples/samples.js';
-import { type ActionEvent, mergeGroupEvent, plainEvent, pullRequestEvent } from '../helpers/events.js';
-import { MERGE_METHODS } from '../helpers/merges.js';
-import { crashLoop, powerOff, reconnect } from '../model/events.js';
+import { type Job, OnGitHub } from '../../docs/on-github.js';
+import { adopted, MACS, unadopted } from '../../docs/samples/samples.js';
+import { type ActionEvent, mergeGroupEvent, plainEvent, pullRequestEvent } from '../../helpers/events.js';
+import { MERGE_METHODS } from '../../helpers/merges.js';
+import { crashLoop, powerOff, reconnect } from '../../model/events.js';
 
 // A merge does what its check showed, in whatever order pull requests are merged and their jobs start. The Macs get
 // their roles from the order of hosts, so git merges two moves of one server without a conflict.

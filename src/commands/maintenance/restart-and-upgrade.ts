@@ -7,7 +7,7 @@ import type { MaintenanceMode } from '../../operations/restart-record.js';
 import type { Clients } from '../../reconcile/clients.js';
 import type { Settings } from '../../settings/settings.js';
 import type { MaintenanceRequest } from '../../state/cluster-state.js';
-import type { CommandContext } from './context.js';
+import type { CommandContext } from '../invocation/context.js';
 import { runOperatorCommand } from './restart-operator-command.js';
 
 /** Adds the options of the restart or upgrade to the intent, where the planner reads them. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Job, JobOptions } from '../docs/on-github.js';
-import { propertyRuns } from '../helpers/property-runs.js';
-import { powerOff, reconnect, stopEngine } from '../model/events.js';
+import type { Job, JobOptions } from '../../docs/on-github.js';
+import { propertyRuns } from '../../helpers/property-runs.js';
+import { powerOff, reconnect, stopEngine } from '../../model/events.js';
 import {
   failing,
   isGreen,
@@ -13,7 +13,7 @@ import {
   textOf,
   type UpgradingOwner,
   upgradingOwner,
-} from './upgrading-owner.js';
+} from '../upgrading-owner.js';
 
 // Random sequences of version bumps that stall or crash, among nightly checks, manual runs and other edits. A merge
 // restarts only the nodes that its check has named, and the merge of a green check is not refused.

@@ -16,8 +16,8 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import { readEditSince } from '../../reconcile/assess/base-commit.js';
 import { findOrigin } from '../../reconcile/assess/origin.js';
 import type { RunReport, UnappliedChange } from '../../report/run-report.js';
+import { type CommandContext, createReport } from '../invocation/context.js';
 import { findLastApplies, findLastValid, type LastApplies, MAX_COMMITS_READ, NO_APPLIES } from './applied-commit.js';
-import { type CommandContext, createReport } from './context.js';
 
 interface MergePlan extends Pick<RunReport, 'unapplied'> {
   readonly plans: readonly ClusterPlan[];

@@ -5,8 +5,8 @@ import type { Clients } from '../../reconcile/clients.js';
 import { measureFitness } from '../../reconcile/fitness.js';
 import type { RunReport } from '../../report/run-report.js';
 import { selectRatings, withFitnessWarnings } from '../../report/sections/fitness.js';
+import { type CommandContext, createReport } from '../invocation/context.js';
 import type { FleetAccess } from './clients.js';
-import { type CommandContext, createReport } from './context.js';
 
 /**
  * The report of an observed plan and of a drift check. For each observed cluster, it rates the hosts' fitness for the

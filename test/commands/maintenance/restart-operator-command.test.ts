@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { runOperatorCommand } from '../../../src/commands/shared/restart-operator-command.js';
+import { runOperatorCommand } from '../../../src/commands/maintenance/restart-operator-command.js';
 import { failed, OK } from '../../../src/operations/step-result.js';
 import { readPassword } from '../../../src/workstation/passwords.js';
 import { until } from '../../helpers/command.js';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Job, type JobOptions, OnGitHub } from '../docs/on-github.js';
-import { adopted, MACS } from '../docs/samples/samples.js';
-import { pushEvent } from '../helpers/events.js';
-import { MERGE_METHODS } from '../helpers/merges.js';
-import { propertyRuns } from '../helpers/property-runs.js';
-import { powerOff, reconnect } from '../model/events.js';
+import { type Job, type JobOptions, OnGitHub } from '../../docs/on-github.js';
+import { adopted, MACS } from '../../docs/samples/samples.js';
+import { pushEvent } from '../../helpers/events.js';
+import { MERGE_METHODS } from '../../helpers/merges.js';
+import { propertyRuns } from '../../helpers/property-runs.js';
+import { powerOff, reconnect } from '../../model/events.js';
 
 // Random sequences of pull requests, merges, direct pushes and failed applies. The role changes that a merge makes are
 // those of its last check, or it stops before any change. The check is read as a reviewer reads it, from its text.

@@ -17,7 +17,7 @@ import { keepAwake } from '../../system/keep-awake.js';
 import { watchForSleep } from '../../system/running-time.js';
 import { realSleep, type WaitOptions } from '../../system/wait.js';
 import { count } from '../../text/sentences.js';
-import type { CommandContext } from './context.js';
+import type { CommandContext } from '../invocation/context.js';
 
 /** Access to the fleet's hosts and clusters. All clients share one set of connections. */
 export interface FleetAccess {

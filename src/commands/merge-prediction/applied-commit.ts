@@ -10,7 +10,7 @@ import { changesHosts } from '../../operations/command-properties.js';
 import { findClusterAtBase } from '../../plan/inputs/plan-inputs.js';
 import type { Desired } from '../../state/desired.js';
 import { listMarked, type RecordedState } from '../../state/state-record.js';
-import type { CommandContext } from './context.js';
+import type { CommandContext } from '../invocation/context.js';
 
 /** Each commit costs a request, and a job's token may make 1,000 in an hour. */
 const MAX_COMMITS = 300;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { confirmPlans, limitToConfirmed } from '../../../src/commands/shared/confirmation.js';
+import { confirmPlans, limitToConfirmed } from '../../../src/commands/confirmation/confirm-plans.js';
 import type { Step } from '../../../src/operations/step.js';
 
 const drain = (host: string): Step => ({ action: 'drain', waits: true, host, why: '' });

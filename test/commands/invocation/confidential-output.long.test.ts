@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { Vault } from 'ansible-vault';
 import fc from 'fast-check';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { run } from '../../../src/commands/shared/dispatch.js';
+import { run } from '../../../src/commands/invocation/dispatch.js';
 import { COLLECTION_VARIABLES, PREFIX } from '../../../src/fleet/variables.js';
 import * as gitModule from '../../../src/git/repository.js';
 import { readEvent } from '../../../src/github/events.js';

@@ -11,7 +11,7 @@ import { bareOption } from '../../messages/option-names.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { CommandRequest } from '../../reconcile/clients.js';
 import { runningTimeout } from '../../system/running-time.js';
-import type { Io } from './io.js';
+import type { Io } from '../invocation/io.js';
 
 /**
  * The environment variables that the command does not get: fleet-role's secrets, the files and state of its own
@@ -35,7 +35,7 @@ export async function runOperatorCommand(
   const interrupted = failed('The command was stopped, because the run was cancelled or lost the cluster lock.');
   if (signal.aborted) return interrupted;
   // The script runs the command in a process group of its own, and ends that group when descriptor 3 is closed.
-  const child = spawn('/bin/sh', ['-c', asset('commands/shared/restart-operator-command.sh'), 'sh', command], {
+  const child = spawn('/bin/sh', ['-c', asset('commands/maintenance/restart-operator-command.sh'), 'sh', command], {
     cwd: directory,
     detached: true,
     stdio: ['ignore', 'pipe', 'ignore', 'pipe'],

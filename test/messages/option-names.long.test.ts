@@ -63,6 +63,8 @@ describe('the source', () => {
     (path) => path.endsWith('.ts') && !['messages/option-names.ts', 'messages/workflow-form.ts'].includes(path),
   );
   const codeOf = (path: string) => readFileSync(src + path, 'utf8');
+  /** The Action never runs these modules, so their messages need no other wording. */
+  const isCliOnly = (path: string) => /^(?:cli|init|move|export|terminal|workstation|inventory-editor)\//.test(path);
 
   const anyName = `(?:${OPTION_NAMES.join('|')})`;
   const hyphenatedName = `(?:${OPTION_NAMES.filter((name) => name.includes('-')).join('|')})`;
@@ -74,9 +76,9 @@ describe('the source', () => {
   /** A whole command line is the same for both front ends. */
   const COMMAND = /(?:^|")(?:fleet-role|ansible-playbook) [^"]*/g;
 
-  function namesAnOption(text: string, isCliOnly = false): boolean {
+  function namesAnOption(text: string, allowsFlags = false): boolean {
     const prose = text.replace(COMMAND, '');
-    return text.includes(' ') && (INPUT.test(prose) || (!isCliOnly && FLAG.test(prose)));
+    return text.includes(' ') && (INPUT.test(prose) || (!allowsFlags && FLAG.test(prose)));
   }
 
   test.each([
@@ -102,7 +104,7 @@ describe('the source', () => {
       )
       .flatMap((path) =>
         stringsIn(codeOf(path), 'cli')
-          .filter(({ text }) => namesAnOption(text, path.startsWith('cli/')))
+          .filter(({ text }) => namesAnOption(text, isCliOnly(path)))
           .map(({ line, text }) => `${path}:${line}: ${text}`),
       );
     expect(found).toEqual([]);
@@ -132,7 +134,7 @@ describe('the source', () => {
 
   test('quotes no call of fleet-role in plain text, which a workflow could not replace with its form', () => {
     const found = files
-      .filter((path) => !path.startsWith('cli/'))
+      .filter((path) => !isCliOnly(path))
       .flatMap((path) =>
         stringsIn(codeOf(path), 'cli')
           .filter(({ text }) => /"fleet-role [a-z]/.test(text))

@@ -90,6 +90,15 @@ it('only the Action reads inputs through the Actions toolkit', () => {
   expect(files.filter((path) => /getInput\b/.test(codeOf(path)))).toEqual(['action/main.ts', 'action/post.ts']);
 });
 
+it('only the front ends and the start of a command choose the wording of messages', () => {
+  const choosing = files.filter(
+    (path) =>
+      moduleOf(path) !== 'messages' &&
+      /\b(?:setFrontEnd|setManualRoot|setWorkflow|setIgnoredChecks|markAsOnlyPlanning)\(/.test(codeOf(path)),
+  );
+  expect([...new Set(choosing.map(dirname))].sort()).toEqual(['action', 'cli', 'commands/invocation']);
+});
+
 it('the CLI does not depend on the Action', () => {
   expect(
     files

@@ -6,6 +6,7 @@ import { MAINTENANCE_MODES, type MaintenanceRecord, type WayBack } from '../oper
 import type { StepResult } from '../operations/step-result.js';
 import { type Known, known, unknown } from '../state/observed/known.js';
 import {
+  isCommit,
   isSameWork,
   type LastAppliedRecord,
   NO_PENDING_WORK,
@@ -163,8 +164,4 @@ function hasValidActiveHost({ active, pending }: MaintenanceRecord): boolean {
 
 function isText(value: unknown): boolean {
   return typeof value === 'string';
-}
-
-function isCommit(value: unknown): boolean {
-  return typeof value === 'string' && /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(value);
 }

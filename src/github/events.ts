@@ -61,6 +61,8 @@ export interface RunContext {
   readonly trustsInventory: boolean;
   /** True unless a workflow reads another repository, whose lines cannot be annotated. */
   readonly isOwnRepository: boolean;
+  /** The head is the event's commit of another branch than the fleet branch, as when a manual run tests an edit. */
+  readonly isOnOtherBranch?: boolean;
   /** A SHA or ref in the fleet repository. Null selects the working tree, including uncommitted changes. */
   readonly head: string | null;
   readonly base: BaseSpec;
@@ -128,12 +130,15 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   // The event's commits are those of the workflow's repository. Of another one, the run reads the fleet branch.
   const head = isOwnRepository ? commit : fleetBranchRef(inputs.branch);
   const base = isOwnRepository ? chooseBase(env, payload, mode) : RECORD;
+  // A scheduled workflow cannot choose its branch, so it is never a test of one.
+  const isOtherRef = event !== 'schedule' && fleetRef !== null && ref !== fleetRef;
   return {
     kind: 'run',
     mode,
     contactsHosts,
     trustsInventory: !isPullRequest,
     isOwnRepository,
+    isOnOtherBranch: isOwnRepository && inputs.ref === null && isOtherRef,
     head: inputs.ref ?? head,
     base: inputs.baseRef === null ? base : { kind: 'ref', ref: inputs.baseRef },
     mergeTarget: isOwnRepository ? findMergeTarget(payload, fleetRef) : undefined,

@@ -8,7 +8,7 @@ import type { ClusterPlan } from '../plan/plan.js';
 import type { RunReport } from '../report/run-report.js';
 import type { Review } from '../state/cluster-state.js';
 import { needing } from './api-errors.js';
-import { createCheckRunReader, type ListCheckRuns } from './check-run.js';
+import type { ListCheckRuns } from './check-run.js';
 import type { GitHub } from './client.js';
 import { digest } from './hashes.js';
 import { findMergedPullRequest, type MergeQuery } from './merged-pull-request.js';
@@ -75,7 +75,7 @@ export interface PullRequestReview extends Review {
 export async function findReview(
   github: GitHub,
   query: ReviewQuery,
-  listCheckRuns: ListCheckRuns = createCheckRunReader(github, query),
+  listCheckRuns: ListCheckRuns,
 ): Promise<PullRequestReview> {
   const { inventory, appId } = query;
   try {

@@ -7,11 +7,11 @@ import { LIMITS } from '../report/formats/markdown.js';
 import type { RunReport } from '../report/run-report.js';
 import type { ClusterState } from '../state/cluster-state.js';
 import { Facts } from '../state/facts.js';
+import { isCommit } from '../state/observed/last-applied-record.js';
 import { type NodeRecord, recordState, type StateRecord } from '../state/state-record.js';
 import { shortHash } from './hashes.js';
 
 const RECORDS = /^<!-- fleet-role state v1 (\[.*\]) -->$/;
-const COMMIT = /^[0-9a-f]{40,64}$/;
 const findBlocker = createHostBlockerCheck('access', 'installation', 'machine', 'node', 'files', 'datastore');
 
 export interface StoredRecord extends Omit<StateRecord, 'nodes'> {
@@ -59,7 +59,7 @@ export function parseStateRecords(text: string): readonly StoredRecord[] | null 
 function isWellFormed({ applied, begun, halted, maintenance, wayBack, nodes }: StoredRecord): boolean {
   const ofNodes = nodes.flatMap(({ release, tried, marks }) => [release, tried, ...marks.values()]);
   return (
-    begun.concat(applied ?? []).every((commit) => typeof commit === 'string' && COMMIT.test(commit)) &&
+    begun.concat(applied ?? []).every(isCommit) &&
     [halted, maintenance?.target, wayBack?.release, ...ofNodes].every((each) => typeof (each ?? '') === 'string') &&
     nodes.every(({ hosts }) => typeof hosts === 'string') &&
     (maintenance === undefined || MAINTENANCE_MODES.includes(maintenance.mode)) &&

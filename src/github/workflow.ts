@@ -9,6 +9,7 @@ import { escapeProse } from '../report/formats/escape.js';
 import type { Failure, RunReport } from '../report/run-report.js';
 import { isUnchanged } from '../report/select-findings.js';
 import type { Settings } from '../settings/settings.js';
+import { memoizeByText } from '../state/memoize.js';
 import { describeApiError } from './api-errors.js';
 import { CheckRun, createCheckRunReader, type OpenCheckRun } from './check-run.js';
 import { connectGitHub } from './client.js';
@@ -92,7 +93,7 @@ export function connectWorkflow(
       reviews.set(commits[0], review);
       return review;
     },
-    async listEarlierRuns(ref) {
+    listEarlierRuns: memoizeByText(async (ref) => {
       try {
         return readEarlierRuns(await listCheckRuns(ref), [settings.inventory]);
       } catch (error) {
@@ -101,7 +102,7 @@ export function connectWorkflow(
         );
         return null;
       }
-    },
+    }),
     async updateDriftIssue(report) {
       if (isTrialCheck(settings, event)) return;
       await syncDriftIssue({ github, logger, ...locateDriftIssue(settings, report), drift: describeDrift(report) });
@@ -119,13 +120,8 @@ export function connectWorkflow(
  * Whether a drift check must leave the issue alone. On another branch, it takes that branch's edits for commits that
  * have not been applied. A manual dry run is meant to change nothing, and has another check name in `init`'s workflow.
  */
-function isTrialCheck({ dryRun, ref, branch }: Settings, { isOwnRepository }: RunContext): boolean {
-  const eventName = process.env.GITHUB_EVENT_NAME;
-  if (eventName === 'schedule') return false;
-  if (dryRun && eventName === 'workflow_dispatch') return true;
-  const fleetBranch: string | undefined = branch ?? context.payload.repository?.default_branch;
-  const readsEventCommit = isOwnRepository && ref === null;
-  return readsEventCommit && fleetBranch !== undefined && branchName(context.ref) !== branchName(fleetBranch);
+function isTrialCheck({ dryRun }: Settings, { isOnOtherBranch = false }: RunContext): boolean {
+  return isOnOtherBranch || (dryRun && process.env.GITHUB_EVENT_NAME === 'workflow_dispatch');
 }
 
 function locateDriftIssue(

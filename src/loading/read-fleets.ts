@@ -7,24 +7,20 @@ import { withHiddenFileWarnings } from '../fleet/diff/hidden-variables.js';
 import type { MovedBase, TestMerge } from '../fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '../fleet/diff/removals.js';
 import type { Fleet, Host } from '../fleet/fleet.js';
-import { fleetBranchRef } from '../git/refs.js';
 import { CommitError, type Repository } from '../git/repository.js';
-import type { BaseSpec } from '../github/events.js';
-import { findMergeEffect } from '../github/merge-effect.js';
 import type { Inventory } from '../inventory/inventory.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
 import { withoutIgnoredFiles } from '../inventory/variables-files.js';
-import { markAsOnlyPlanning } from '../messages/workflow-form.js';
 import { type Base, NO_BASE } from '../plan/inputs/plan-inputs.js';
 import type { Settings } from '../settings/settings.js';
-import { resolveBase } from './base-commit.js';
 import { changedFiles, type FleetAtCommit, FleetReader } from './fleet-reader.js';
 import { findLinesAtHead } from './pull-request.js';
 import type { Audience, Confidential } from './secrets/confidential.js';
-import { readWorkTree, type WorkTree, withoutLineEndingChanges } from './work-tree.js';
+import type { Commits } from './select-commits.js';
+import { readWorkTree, withoutLineEndingChanges } from './work-tree.js';
 
 /** The fleet at the two commits of a run. */
-export interface Fleets {
+export interface Fleets extends Pick<Commits, 'newerCommits'> {
   readonly head: Fleet;
   /** The head with the findings of the edit since a commit that `at` can read, instead of since the base. */
   readonly headSince: (commit: string) => Promise<Fleet>;
@@ -45,8 +41,6 @@ export interface Fleets {
   readonly confidential: Confidential;
   /** Reads and caches the fleet at another commit, such as the last applied one. The repository must be open. */
   readonly at: (commit: string) => Promise<Base>;
-  /** The tip of the fleet branch as it is now, if that has superseded the head. A clone may have several. */
-  readonly newerCommits: () => Promise<readonly string[]>;
   /** The inventory and variables files that differ between a commit and another one, by default the head. */
   readonly changedFilesAt: (commit: string, other?: string | null) => Promise<readonly string[]>;
 }
@@ -58,22 +52,15 @@ export interface Fleets {
  */
 export async function readFleets(
   repository: Repository,
-  head: string | null,
-  base: BaseSpec,
+  { requested, files, ignoredInventory, base, newerCommits }: Commits,
   settings: Settings,
   mask: (secret: string) => void,
   sops?: SopsDecrypter,
   audience: Audience = 'others',
 ): Promise<Fleets> {
-  const { files: requested, ignoredInventory } = await listHeadFiles(repository, head, settings);
   const reader = new FleetReader(repository, settings, mask, sops, audience);
   const at = (commit: string): Promise<Base> => readAsBase(reader, commit, ignoredInventory);
-
-  const { commit, unreadable, pullRequest } = await resolveBase(repository, base, requested.commit, settings.branch);
-  const files = pullRequest?.testMerge ? await repository.files(pullRequest.testMerge) : requested;
-  // Advice is worded as it is built, so the lack of a workflow that applies has to be known before the inventory is read.
-  const plansMerge = pullRequest !== undefined || 'isMergeQueue' in base;
-  if (plansMerge && (await findMergeEffect(files, settings.inventory)) === 'none') markAsOnlyPlanning();
+  const { commit, unreadable, pullRequest } = base;
 
   // The base is read before the head, and revised after it. `FleetReader` explains why.
   let before: Base = commit === null ? { ...NO_BASE, unreadable } : await at(commit);
@@ -102,7 +89,7 @@ export async function readFleets(
     confidential: reader.confidential,
     base: before,
     at,
-    newerCommits: () => findNewerCommits(repository, files.commit, base, settings),
+    newerCommits,
     changedFilesAt: async (one, other) =>
       listEditedFiles(await reader.readEarlierCommit(one), other ? await reader.readEarlierCommit(other) : atHead),
     sameInventory: atBase !== null && changed.length === 0,
@@ -111,14 +98,6 @@ export async function readFleets(
     testMerge,
     movedBase,
   };
-}
-
-/** A null `head` selects the working tree, or the tip of the fleet branch if the repository has no working tree. */
-async function listHeadFiles(repository: Repository, head: string | null, settings: Settings): Promise<WorkTree> {
-  if (head === null && repository.hasWorkTree) return readWorkTree(repository, settings);
-  const inputToBlame = settings.ref === null && settings.branch !== null ? 'branch' : 'ref';
-  const commit = await repository.resolve(head ?? fleetBranchRef(settings.branch), inputToBlame);
-  return { files: await repository.files(commit), ignoredInventory: null };
 }
 
 async function readAsBase(reader: FleetReader, commit: string, ignoredInventory: string | null): Promise<Base> {
@@ -146,20 +125,6 @@ async function listFilesChangedOnBranch(
     if (error instanceof CommitError) return [];
     throw error;
   }
-}
-
-async function findNewerCommits(
-  repository: Repository,
-  head: string,
-  base: BaseSpec,
-  settings: Settings,
-): Promise<readonly string[]> {
-  const tips = (await repository.branchTips(settings.branch)).filter((tip) => tip !== head);
-  // If the head was taken from the fleet branch, any other tip is newer, even after a force push has dropped the head.
-  const isFromFleetBranch = repository.isRemote && settings.ref === null && base.kind === 'record';
-  if (isFromFleetBranch) return tips;
-  const ancestry = await Promise.all(tips.map((tip) => repository.isAncestor(head, tip)));
-  return tips.filter((_, index) => ancestry[index] === 'yes');
 }
 
 async function listUncommittedFiles(

@@ -14,11 +14,12 @@ const LIMIT_SECONDS = 5;
 
 export function listRunsWithGh(repository: string | null, logger: Logger): ListEarlierRuns {
   let deadline: AbortSignal | undefined;
+  let origin: ReturnType<typeof locateOrigin> | undefined;
   const listCheckRuns = memoizeByText(async (commit) => {
     deadline ??= AbortSignal.timeout(LIMIT_SECONDS * 1000);
-    const { server, name } = locateOrigin(new Checkout(dirname(locate(repository, process.env).at)));
-    const path = `repos/${name}/commits/${commit}/check-runs?filter=all&per_page=100`;
-    return api<ListedCheckRun>(server, path, ['--paginate'], '.check_runs[]', '', deadline);
+    origin ??= locateOrigin(new Checkout(dirname(locate(repository, process.env).at)));
+    const path = `repos/${origin.name}/commits/${commit}/check-runs?filter=all&per_page=100`;
+    return api<ListedCheckRun>(origin.server, path, ['--paginate'], '.check_runs[]', '', deadline);
   });
   return async (commit, inventory = null) => {
     try {

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import * as clusterModule from '../../src/cluster/cluster.js';
 import { run } from '../../src/commands/invocation/dispatch.js';
+import { createCheckRunReader } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
 import { type RunContext, readEvent } from '../../src/github/events.js';
 import { findReview, type ReviewQuery } from '../../src/github/reviewed-plan.js';
@@ -45,10 +46,8 @@ function mergeAs(sha: string, number = 7, ref = 'main'): void {
 
 function lookUp(query: Partial<ReviewQuery>) {
   const defaults = { owner: 'octo', repo: 'fleet', commits: [merge], branch: 'main', inventory: 'hosts', appId: null };
-  return findReview(connectGitHub('full-token', { baseUrl: site.github.url, throttle: false }), {
-    ...defaults,
-    ...query,
-  });
+  const github = connectGitHub('full-token', { baseUrl: site.github.url, throttle: false });
+  return findReview(github, { ...defaults, ...query }, createCheckRunReader(github, defaults));
 }
 
 beforeAll(async () => {

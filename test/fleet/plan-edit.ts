@@ -1,5 +1,6 @@
 import type { Repository } from '../../src/git/repository.js';
 import { readFleets } from '../../src/loading/read-fleets.js';
+import { selectCommits } from '../../src/loading/select-commits.js';
 import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { readSettings } from '../../src/settings/settings.js';
@@ -30,7 +31,8 @@ export async function planEdit(
   };
   const repository = { hasWorkTree: false, resolve: async (ref: string) => ref, files } as unknown as Repository;
   const settings = readSettings((name) => inputs[name] ?? '');
-  const fleets = await readFleets(repository, 'head', { kind: 'ref', ref: 'base' }, settings, () => {});
+  const commits = await selectCommits(repository, { head: 'head', base: { kind: 'ref', ref: 'base' } }, settings);
+  const fleets = await readFleets(repository, commits, settings, () => {});
   const plans = planInputs(fleets.head, fleets.base).map((input) => makePlan(input, INTENT, null));
   const clusters = plans.map(({ cluster }) => cluster);
   const errors = plans.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { createCheckRunReader } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
 import { findReview } from '../../src/github/reviewed-plan.js';
 import * as waitModule from '../../src/system/wait.js';
@@ -22,11 +23,9 @@ describe.each([
     const logger = new RecordingLogger();
     const github = connectGitHub('full-token', { baseUrl: server.url, throttle, logger });
     const query = { owner: 'octo', repo: 'fleet', branch: 'main', inventory: 'hosts', appId: null };
-    return {
-      server,
-      find: (...commits: string[]) => findReview(github, { ...query, commits }),
-      reasonFor: async (commit: string) => (await findReview(github, { ...query, commits: [commit] })).reason,
-    };
+    const find = (...commits: string[]) =>
+      findReview(github, { ...query, commits }, createCheckRunReader(github, query));
+    return { server, find, reasonFor: async (commit: string) => (await find(commit)).reason };
   }
 
   test('the merged pull request is found among others that contain the commit', async () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openRepository } from '../../src/git/repository.js';
-import { readFleets } from '../../src/loading/read-fleets.js';
+import { selectCommits } from '../../src/loading/select-commits.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { GitServer } from '../helpers/git-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
@@ -25,15 +25,13 @@ test('a workflow sees each change of the fleet branch during its run, including 
     await Promise.all([repository.close(), server.close()]);
     rmSync(folder, { recursive: true });
   });
-  const read = (inputs: Record<string, string>) =>
-    readFleets(
+  const read = (inputs: Record<string, string>, isOnOtherBranch = false) =>
+    selectCommits(
       repository,
-      head,
-      { kind: 'record', before: null },
+      { head, base: { kind: 'record', before: null }, isOnOtherBranch },
       readSettings((name) => inputs[name] ?? ''),
-      () => {},
     );
-  const [ofEvent, ofRef] = [await read({}), await read({ ref: head })];
+  const [ofEvent, ofRef, ofOtherBranch] = [await read({}), await read({ ref: head }), await read({}, true)];
   expect(await ofEvent.newerCommits()).toEqual([]);
 
   const next = await origin.commit({ 'README.md': 'three' });
@@ -42,4 +40,5 @@ test('a workflow sees each change of the fleet branch during its run, including 
   // A commit that the operator has chosen need not be on the branch at all.
   await origin.setBranch('main', first);
   expect([await ofEvent.newerCommits(), await ofRef.newerCommits()]).toEqual([[first], []]);
+  expect(await ofOtherBranch.newerCommits()).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openRepository } from '../../src/git/repository.js';
 import { type Fleets, readFleets } from '../../src/loading/read-fleets.js';
+import { selectCommits } from '../../src/loading/select-commits.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { command } from '../helpers/command.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
@@ -19,11 +20,17 @@ async function write(files: Readonly<Record<string, string>>): Promise<void> {
   }
 }
 
-function read(head: string | null, inventory = ''): Promise<Fleets> {
+async function read(head: string | null, inventory = ''): Promise<Fleets> {
   const mask = (): void => {};
   const options = { token: null, environment: process.env, makeFolder: () => root, logger: new RecordingLogger() };
   const settings = readSettings((name) => (name === 'inventory' ? inventory : ''));
-  return readFleets(openRepository({ ...options, repository: root, mask }), head, { kind: 'fork' }, settings, mask);
+  const repository = openRepository({ ...options, repository: root, mask });
+  return readFleets(
+    repository,
+    await selectCommits(repository, { head, base: { kind: 'fork' } }, settings),
+    settings,
+    mask,
+  );
 }
 
 beforeEach(async () => {

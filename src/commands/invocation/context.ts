@@ -1,10 +1,12 @@
-import { branchName } from '../../git/refs.js';
 import type { Repository } from '../../git/repository.js';
 import type { RunContext } from '../../github/events.js';
+import { findMergeEffect } from '../../github/merge-effect.js';
 import { repositoryUrl } from '../../github/urls.js';
 import { readWorkflowAccess } from '../../github/workflow-access.js';
 import { type Fleets, readFleets } from '../../loading/read-fleets.js';
 import { createSops } from '../../loading/secrets/sops.js';
+import { selectCommits } from '../../loading/select-commits.js';
+import { markAsOnlyPlanning } from '../../messages/workflow-form.js';
 import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
 import { type PlanInput, planInputs } from '../../plan/inputs/plan-inputs.js';
 import type { ClusterPlan, Plan } from '../../plan/plan.js';
@@ -40,20 +42,11 @@ export async function createContext(
   // A workflow may change hosts only on the fleet branch, so the event of such a run names that branch.
   const isOnFleetBranch = event.checkCommit !== null && event.isOwnRepository && changesHosts(event.mode);
   const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
-  // A manual run may test an unmerged branch. Like a commit that `ref` names, its head is not from the fleet branch, so
-  // that branch's tip need not be newer.
-  const isManual = io.env.GITHUB_EVENT_NAME === 'workflow_dispatch' && event.isOwnRepository;
-  const testsBranch = isManual && branch !== null && branchName(io.env.GITHUB_REF ?? branch) !== branchName(branch);
-  const ref = settings.ref ?? (testsBranch ? event.head : null);
-  const fleets = await readFleets(
-    repository,
-    event.head,
-    event.base,
-    { ...settings, branch, ref },
-    io.mask,
-    sops,
-    audienceOf(io),
-  );
+  const commits = await selectCommits(repository, event, { ...settings, branch });
+  // Advice is worded as it is built, so the lack of a workflow that applies has to be known before the inventory is read.
+  const plansMerge = commits.base.pullRequest !== undefined || 'isMergeQueue' in event.base;
+  if (plansMerge && (await findMergeEffect(commits.files, settings.inventory)) === 'none') markAsOnlyPlanning();
+  const fleets = await readFleets(repository, commits, settings, io.mask, sops, audienceOf(io));
   const inputs = createInputs(settings, event, io, fleets);
   const intent = createIntent(
     settings,

@@ -33,3 +33,7 @@ export function isSameWork(one: PendingWork, other: PendingWork): boolean {
   const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
   return JSON.stringify(one, keys) === JSON.stringify(other, keys);
 }
+
+export function isCommit(value: unknown): boolean {
+  return typeof value === 'string' && /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(value);
+}

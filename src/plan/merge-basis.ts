@@ -19,11 +19,17 @@ export interface Planned {
   readonly plan: ClusterPlan;
 }
 
-/**
- * @param merge starts from the last applied commit, and `own` from the base of the pull request.
- * @param isOutdated a run may have changed the hosts since the record.
- */
-export function findBasis(merge: Planned, own: Planned, intent: Intent, isOutdated: boolean): MergeBasis {
+/** What is known about the base branch, besides its state record. */
+interface BranchHistory {
+  /** A run may have changed the hosts since the record. */
+  readonly isOutdated?: boolean;
+  readonly isAtWork?: boolean;
+  readonly isBaseValid: boolean;
+}
+
+/** @param merge starts from the last applied commit, and `own` from the base of the pull request. */
+export function findBasis(merge: Planned, own: Planned, intent: Intent, history: BranchHistory): MergeBasis {
+  const { isOutdated = false, isAtWork = false, isBaseValid } = history;
   const { recorded, ...edit } = own.input;
   const { cluster, impact, parts, refusals, preflight } = merge.plan;
   const planned = new Set([...impact.restarted, ...impact.started]);
@@ -35,22 +41,23 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, isOutdat
   const mayRestart = namesOf(cluster.hosts).filter(
     (name) => cluster.isEnabled && !planned.has(name) && isInDoubt(name),
   );
-  if (recorded === undefined) return { mayRestart };
+  if (recorded === undefined) return { mayRestart, isAtWork };
 
   const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
   // Otherwise the cause lies in the edit, or in an earlier one that has not been applied.
   const isRefused =
     refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0;
-  return {
-    mayRestart,
+  const record = {
     takenAt: recorded.takenAt,
     isOutdated,
-    awaitsRemoval: recorded.awaitsRemoval,
+    awaitsRemoval: recorded.awaitsRemoval === true,
     isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
     isRefused,
     awaited: refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [],
-    mayBeRepair: !isBlocked(preflight) && mayBeRepair(edit, recorded),
+    // No manual run can do anything while the inventory is invalid.
+    mayBeRepair: !isBaseValid || (!isBlocked(preflight) && mayBeRepair(edit, recorded)),
   };
+  return { mayRestart, isAtWork, record };
 }
 
 function listFaultyHosts(record: StateRecord): readonly string[] {

@@ -70,20 +70,26 @@ export interface MergeBasis {
   /** The hosts that no step restarts, but whose release is not on record, or on which a run has left work. */
   readonly mayRestart: readonly string[];
   /** A run that changes hosts has not ended. */
-  readonly isAtWork?: boolean | undefined;
-  /** The time of the record, in milliseconds since 1970. */
-  readonly takenAt?: number;
+  readonly isAtWork: boolean;
+  /** Absent if the cluster has no state record. */
+  readonly record?: RecordBasis;
+}
+
+/** What the plan of a merge owes to the state record. */
+export interface RecordBasis {
+  /** In milliseconds since 1970. */
+  readonly takenAt: number;
   /** A later run has left no record. */
-  readonly isOutdated?: boolean;
-  readonly awaitsRemoval?: boolean | undefined;
+  readonly isOutdated: boolean;
+  readonly awaitsRemoval: boolean;
   /** The edit changes no host and no version, but the plan upgrades nodes. */
-  readonly isCatchingUp?: boolean;
+  readonly isCatchingUp: boolean;
   /** The recorded state is why the plan is refused. */
-  readonly isRefused?: boolean;
+  readonly isRefused: boolean;
   /** The hosts that were unreachable or blocked, and without which the merge is refused. */
-  readonly awaited?: readonly string[];
+  readonly awaited: readonly string[];
   /** The edit may be needed to end the recorded fault, so neither of the two above fails the check. */
-  readonly mayBeRepair?: boolean;
+  readonly mayBeRepair: boolean;
 }
 
 export interface FailedUpgrade {

@@ -191,7 +191,7 @@ export function isUnchanged(plan: ClusterPlan): boolean {
   const { situation, warnings, remedies } = selectFindings(plan);
   // A drift check puts its worst finding into a headline, such as "A committed change has not been applied."
   const hasDriftHeadline = Boolean(plan.drift?.headline);
-  if (!plan.cluster.valid || hasDriftHeadline || plan.basis?.awaitsRemoval) return false;
+  if (!plan.cluster.valid || hasDriftHeadline || plan.basis?.record?.awaitsRemoval) return false;
   const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies, plan.basis?.mayRestart ?? []];
   return lists.every((list) => list.length === 0);
 }

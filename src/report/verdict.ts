@@ -41,7 +41,7 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
   if (COMMANDS[mode].report === 'explanation') return 'unchanged';
   if (!cluster.valid) return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
   // `move` writes its edit whatever a record says, because a run from a terminal may have outdated that record.
-  if (basis?.isRefused) return basis.mayBeRepair || report.isDraft ? 'planned' : 'refused';
+  if (basis?.record?.isRefused) return basis.record.mayBeRepair || report.isDraft ? 'planned' : 'refused';
   // A pull request that leaves the inventory alone may be the repair of the workflow, which a required check must admit.
   if (refusals.length > 0)
     return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
@@ -60,9 +60,8 @@ export function failsForReview(report: RunReport): boolean {
 
 /** Whether a host that was unavailable makes a plan red, although the plan assumes that it is back. */
 export function failsForHost(report: RunReport): boolean {
-  return (
-    editsInventory(report) && report.plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair)
-  );
+  const records = report.plan.clusters.flatMap(({ basis }) => basis?.record ?? []);
+  return editsInventory(report) && records.some(({ awaited, mayBeRepair }) => awaited.length > 0 && !mayBeRepair);
 }
 
 /** Any other pull request may be the repair of the workflow, which a manual run needs first. */

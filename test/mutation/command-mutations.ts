@@ -525,7 +525,7 @@ const SETUP_AND_REVIEW: readonly Mutation[] = [
   {
     name: 'state record: the revert of a failed release is red',
     file: 'src/report/verdict.ts',
-    from: 'basis.mayBeRepair || report.isDraft',
+    from: 'basis.record.mayBeRepair || report.isDraft',
     to: 'report.isDraft',
     test: recordTest('only a manual run can finish'),
   },

@@ -4,7 +4,7 @@ import { computeVerdict } from '../../src/report/verdict.js';
 import { clusterPlanOf, planOf, reportOf } from './builders.js';
 
 const refusals = [{ code: 'taken-out', message: 'mini3 is taken out.', hosts: ['mini3'] }];
-const basis = { mayRestart: [], takenAt: Date.UTC(2026, 2, 1, 12), isRefused: true };
+const basis = { mayRestart: [], record: { takenAt: Date.UTC(2026, 2, 1, 12), isRefused: true, awaited: [] } };
 const report = reportOf(planOf({ mode: 'plan', clusters: [clusterPlanOf({ refusals, basis })] }));
 
 test('a refusal that follows from a record fails a plan, but does not keep move from writing its edit', () => {

@@ -60,14 +60,18 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   const oldest = unfinished.at(-1);
   const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
   const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
-
-  const unrecorded = [...runsOf.values()].flat().filter(({ mode, records, conclusion, time }) => {
-    const contactsHosts = changesHosts(mode) || records !== null;
-    return contactsHosts && conclusion !== 'success' && time > (recorded?.takenAt ?? 0);
-  });
+  const unrecorded = listUnrecordedRuns([...runsOf.values()].flat(), recorded);
   const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
   const isOutdated = recorded !== undefined && unrecorded.length > 0;
   return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
+}
+
+/** The runs since the record that may have changed the hosts, but have not succeeded. */
+function listUnrecordedRuns(runs: readonly EarlierRun[], recorded: RecordedState | undefined): readonly EarlierRun[] {
+  return runs.filter(({ mode, records, conclusion, time }) => {
+    const contactsHosts = changesHosts(mode) || records !== null;
+    return contactsHosts && conclusion !== 'success' && time > (recorded?.takenAt ?? 0);
+  });
 }
 
 interface Search {
@@ -96,11 +100,7 @@ async function searchRuns(
     search.recorded = recorded;
     const outcome = inferOutcome(runs);
     if (recorded?.applied) {
-      if (
-        commit === recorded.applied ||
-        (await isConclusive(context, recorded.applied, recorded, commits[0] ?? commit))
-      )
-        break;
+      if (commit === recorded.applied || (await isConclusive(context, recorded, commits[0] ?? commit))) break;
     } else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
       search.green ??= commit;
       // While fleet-role is off, its runs are green and observe nothing. Turning it on again needs the last record.
@@ -132,12 +132,12 @@ function findNewestRecord(
  */
 async function isConclusive(
   { fleets, repository }: CommandContext,
-  applied: string,
   record: RecordedState,
   tip: string,
 ): Promise<boolean> {
+  const { applied } = record;
   const mayBeAtWork = listMarked(record, 'active').length + listMarked(record, 'cordoned').length > 0;
-  if (mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes') return false;
+  if (!applied || mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes') return false;
   return (await fleets.changedFilesAt(applied, tip)).length === 0;
 }
 

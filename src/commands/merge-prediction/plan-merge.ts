@@ -16,6 +16,7 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import { readEditSince } from '../../reconcile/assess/base-commit.js';
 import { findOrigin } from '../../reconcile/assess/origin.js';
 import type { RunReport, UnappliedChange } from '../../report/run-report.js';
+import { memoizeByText } from '../../state/memoize.js';
 import { type CommandContext, createReport } from '../invocation/context.js';
 import { findLastApplies, findLastValid, type LastApplies, MAX_COMMITS_READ, NO_APPLIES } from './applied-commit.js';
 
@@ -118,11 +119,8 @@ async function planFromHistory(
     const other = sinceApplied[index];
     // A preview is of a cluster that no merge applies.
     const merge = other?.plan.base && !other.plan.preview ? other : edit;
-    const { isOutdated = false, isAtWork } = history[index] ?? {};
-    const basis = findBasis(merge, edit, context.intent, isOutdated);
-    // No manual run can do anything while the inventory is invalid.
-    const mayBeRepair = basis.mayBeRepair || edit.plan.base !== base;
-    return { ...merge.plan, basis: { ...basis, isAtWork, mayBeRepair } };
+    const isBaseValid = edit.plan.base === base;
+    return { ...merge.plan, basis: findBasis(merge, edit, context.intent, { ...history[index], isBaseValid }) };
   });
   if (history.some(({ isUnknown }) => isUnknown)) return { plans, unapplied: 'unknown' };
   return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };
@@ -136,8 +134,7 @@ async function findUnapplied(
   own: readonly ClusterPlan[],
   plans: readonly ClusterPlan[],
 ): Promise<UnappliedChange | null> {
-  const planAt = async (commit: string): Promise<readonly ClusterPlan[]> =>
-    plansOf(await planFrom(context, () => commit, history));
+  const planAt = memoizeByText(async (commit) => plansOf(await planFrom(context, () => commit, history)));
   const unfinished = [...new Set(history.flatMap((each) => each.unfinished))];
   const candidates = [...own];
   for (const commit of unfinished.slice(0, MAX_COMMITS_READ)) candidates.push(...(await planAt(commit)));

@@ -32,7 +32,7 @@ export function describePossibleRestarts(plan: ClusterPlan): readonly string[] {
     sentences.push(`${formatList(containers)} may be drained and restarted once, to activate the guards.`);
   if (others.length > 0)
     sentences.push(`The apply may restart ${formatList(others)}, where an upgrade or other work may be outstanding.`);
-  if (plan.basis?.awaitsRemoval) sentences.push('If a removed host has come back, the apply stops k3s there.');
+  if (plan.basis?.record?.awaitsRemoval) sentences.push('If a removed host has come back, the apply stops k3s there.');
   return sentences;
 }
 

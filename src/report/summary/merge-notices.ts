@@ -79,7 +79,7 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
 function describeRetry({ own, retried, isBaseValid }: UnappliedChange): readonly [string, ...string[]] {
   const purpose = retried.map(describePurpose).join(' ');
   // Only a state record shows whether an upgrade was refused before it began, or has failed on a node.
-  const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.takenAt === undefined);
+  const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.record === undefined);
   const advice = upgrades
     ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
     : [];

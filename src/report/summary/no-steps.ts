@@ -180,7 +180,7 @@ function describeSameInventory({ plan: { inventory, head } }: RunReport, { base 
 function describeNothingToDo(report: RunReport, plan: ClusterPlan, why: string, result = 'Nothing to do:'): string {
   if (plan.basis && describePossibleRestarts(plan).length > 0) return 'No role changes.';
   // A notice above says what the merge does.
-  if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.awaited?.length)
+  if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.awaited.length)
     return `Otherwise there is nothing to do: ${why}.`;
   const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
   return `${lead} ${why}. ${describeTopology(plan.cluster)}`;

@@ -14,16 +14,16 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
       'The apply of this merge is refused, but the repair may need its edit.',
       'Merge it only if it follows the advice below.',
     ];
-  const waiting = clusters.find(({ basis }) => basis?.awaited?.length);
+  const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
   if (waiting !== undefined) {
-    const hosts = waiting.basis?.awaited ?? [];
+    const hosts = waiting.basis?.record?.awaited ?? [];
     const [is, it] = hosts.length > 1 ? ['are', 'they are'] : ['is', 'it is'];
     return [
       `The apply of this merge is refused while ${formatList(hosts)} ${is} unavailable.`,
       `That was so at ${formatRecordTimes([waiting])}, but the plan below assumes that ${it} back. For the fix, and for a new record, ${adviseStatus()}`,
     ];
   }
-  const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
+  const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);
   if (plan === undefined) return null;
   return [
     `Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`,
@@ -32,13 +32,13 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
 }
 
 export function isRefusedRepair({ basis }: ClusterPlan): boolean {
-  return basis?.isRefused === true && basis.mayBeRepair === true;
+  return basis?.record?.isRefused === true && basis.record.mayBeRepair;
 }
 
 /** The line that ends a summary if the record may be out of date. A run from a terminal leaves none. */
 export function describeDoubt(plan: ClusterPlan): readonly string[] {
-  const { isRefused, isOutdated, isAtWork } = plan.basis ?? {};
-  if (isAtWork) return ['A run is still at work. If it fails, the apply of this merge may be refused.'];
+  const { isRefused, isOutdated } = plan.basis?.record ?? {};
+  if (plan.basis?.isAtWork) return ['A run is still at work. If it fails, the apply of this merge may be refused.'];
   if (isOutdated)
     return [
       `The last run was cancelled or could not reach the API, so the apply of this merge may be refused. To find out, ${adviseStatus()}`,
@@ -51,7 +51,7 @@ export function describeDoubt(plan: ClusterPlan): readonly string[] {
 
 /** Null if no plan starts from a record. */
 export function formatRecordTimes(plans: readonly ClusterPlan[]): string | null {
-  const times = plans.flatMap(({ basis }) => (basis?.takenAt === undefined ? [] : formatTime(basis.takenAt / 1000)));
+  const times = plans.flatMap(({ basis }) => (basis?.record ? formatTime(basis.record.takenAt / 1000) : []));
   return times.length === 0 ? null : formatList([...new Set(times)]);
 }
 

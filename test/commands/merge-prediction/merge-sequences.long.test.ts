@@ -35,7 +35,7 @@ function listShown({ check }: Job): string[] {
   return [...inDiff, ...inWords];
 }
 
-class Sequence {
+class RoleSequence {
   readonly on: OnGitHub;
   readonly history: string[] = [];
   /** The last check of each open pull request, and the commit of `main` at that time. */
@@ -158,7 +158,7 @@ test.each(seeds)(
   'a merge makes the role changes of its last check, or none: seed %i',
   { timeout: 240_000 },
   async (seed) => {
-    const sequence = new Sequence(await OnGitHub.of(await adopted(MACS)));
+    const sequence = new RoleSequence(await OnGitHub.of(await adopted(MACS)));
     await sequence.on.push();
     const sample = fc.sample(turns, { seed, numRuns: 8, unbiased: true });
     // The checks of the first two pull requests grow old.

@@ -90,7 +90,7 @@ const turns = fc.record({
   pick: fc.nat(59),
 });
 
-class Sequence {
+class UpgradeSequence {
   readonly #owner: UpgradingOwner;
   readonly #history: string[] = [];
   /** The releases that `main` has declared and not reverted, oldest first. */
@@ -207,7 +207,7 @@ test.each(seeds)(
   { timeout: 600_000 },
   async (seed) => {
     const owner = await upgradingOwner({ macs: seed % 3 !== 0 });
-    const sequence = new Sequence(owner);
+    const sequence = new UpgradeSequence(owner);
     await owner.on.nightly();
     const sample = fc.sample(turns, { seed, numRuns: 10, unbiased: true });
     for (const turn of sample) await sequence.play(turn);

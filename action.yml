@@ -167,4 +167,4 @@ outputs:
 runs:
   using: node24
   main: dist/index.js
-  post: dist/post/index.js
+  post: dist/post.js

@@ -507,9 +507,8 @@ function deprecationNotices(read, isOnRunner) {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  Mg: () => (/* binding */ DRAIN_MODES),
-  Q1: () => (/* binding */ listSecretInputs),
-  sb: () => (/* binding */ readSettings)
+  M: () => (/* binding */ DRAIN_MODES),
+  s: () => (/* binding */ readSettings)
 });
 
 // EXTERNAL MODULE: ./lib/messages/errors.js
@@ -735,13 +734,6 @@ function checkCommandInputs(settings) {
 }
 function hostSource() {
     return (0,option_names/* byFrontEnd */.wh)({ action: (0,option_names/* option */.uK)('host'), cli: 'HOST argument' });
-}
-function listSecretInputs(read) {
-    const secrets = ['token', 'vault-password', 'become-password', 'ssh-private-key']
-        .map(read)
-        .filter((secret) => secret.trim() !== '');
-    const lines = secrets.flatMap((secret) => secret.split(/\r?\n/)).map((line) => line.trim());
-    return [...new Set([...secrets, ...lines.filter((line) => line.length >= 8 && !line.startsWith('-----'))])];
 }
 
 

@@ -2,7 +2,7 @@
 // because ncc's TypeScript loader does not support TypeScript 7 (vercel/ncc#1336).
 // The npm script must not be named `build`: npm would then leave a dead link after a global install from git.
 import { execFileSync } from 'node:child_process';
-import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -10,16 +10,23 @@ const run = (name, ...args) => execFileSync(`node_modules/.bin/${name}`, args, {
 
 // Stale files from an earlier build must not be shipped.
 for (const folder of ['lib', 'dist']) rmSync(folder, { recursive: true, force: true });
-await import('./own-words.mjs');
 // Node.js would read the comments at every start.
 run('tsc', '--removeComments');
 // ncc's cache outlives the clone and can inject code from another commit that was built at the same path.
-run('ncc', 'build', 'lib/index.js', '--no-cache', '-o', 'dist');
-run('ncc', 'build', 'lib/action/post.js', '--no-cache', '-o', 'dist/post');
+run('ncc', 'build', 'lib/bundle.js', '--no-cache', '-o', 'dist');
+renameSync('dist/index.js', 'dist/bundle.js');
+writeEntryPoint('dist/index.js', 'runMain');
+writeEntryPoint('dist/post.js', 'runPost');
 writeLicenses();
-for (const file of globSync('src/**/*.{sh,yml,conf,txt}')) cpSync(file, file.replace('src', 'dist'));
+await import('./own-words.mjs');
+for (const file of globSync('src/**/*.{sh,yml,conf}')) cpSync(file, file.replace('src', 'dist'));
 // The example's Dockerfile needs the script beside it. A symbolic link would be left out of the npm package.
 cpSync('src/node/node-entrypoint.sh', 'examples/node/node-entrypoint.sh');
+
+function writeEntryPoint(path, loader) {
+  const script = `#!/usr/bin/env node\nimport { ${loader} } from './bundle.js';\nawait ${loader}();\n`;
+  writeFileSync(path, script, { mode: 0o755 });
+}
 
 /**
  * Each dynamic import makes chunks of its own, and ncc's list of licences then misses the packages in some of them. The

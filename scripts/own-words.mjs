@@ -18,4 +18,4 @@ const words = globSync('src/**/*.ts', { exclude: SKIPPED })
   .flatMap((path) => stringsIn(parseAst(readFileSync(path, 'utf8'), { lang: 'ts' })))
   .flatMap((text) => text.toLowerCase().match(/(?:~?\/|\.)?\w(?:[\w./-]*\w)?/g) ?? [])
   .filter((word) => word.length >= MIN_LENGTH);
-writeFileSync('src/loading/own-words.txt', `${[...new Set(words)].sort().join('\n')}\n`);
+writeFileSync('dist/own-words.txt', `${[...new Set(words)].sort().join('\n')}\n`);

@@ -15,3 +15,8 @@ export function asset(path: string): string {
 export function installationDirectory(): string {
   return `${dirname(dirname(fileURLToPath(import.meta.url)))}/`;
 }
+
+/** The words and paths in fleet-role's messages, one a line, in lower case. `npm run bundle` collects them. */
+export function readOwnWords(): string {
+  return readFileSync(`${installationDirectory()}dist/own-words.txt`, 'utf8');
+}

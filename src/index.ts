@@ -1,4 +1,3 @@
-#!/usr/bin/env node
 import { runCli } from './cli/main.js';
 import { describeUnsupportedNodeJs } from './cli/node-version.js';
 import { processLogger } from './github/logger.js';

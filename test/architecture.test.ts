@@ -8,7 +8,7 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The top-level modules of src/. Each may import only from those listed before it. */
 const MODULES =
-  'assets text messages system inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action inventory-editor workstation terminal move export init cli index'.split(
+  'assets text messages system inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action inventory-editor workstation terminal move export init cli index bundle'.split(
     ' ',
   );
 const PURE = [

@@ -13,24 +13,35 @@ const read = (file) => readFileSync(join(root, 'dist', file), 'utf8');
 const packagesIn = (text) =>
   [...text.matchAll(/MODULE: .*node_modules\/((?:@[^/]+\/)?[^/]+)/g)].map(([, name]) => name);
 
-async function codeLoadedBy(word) {
+async function codeLoadedBy(entry, ...words) {
   const trace = `--import=data:text/javascript,${encodeURIComponent(TRACE)}`;
-  const output = await command('env', [
-    '-i',
-    `PATH=${process.env.PATH}`,
-    process.execPath,
-    trace,
-    join(root, 'dist/index.js'),
-    word,
-  ]);
-  return [...output.matchAll(/^file:.*\/(.*index\.js)$/gm)].map(([, file]) => read(file)).join('');
+  const line = [process.execPath, trace, join(root, 'dist', entry), ...words];
+  const output = await command('env', ['-i', `PATH=${process.env.PATH}`, ...line]);
+  return [...output.matchAll(/^file:.*\/(.*\.js)$/gm)].map(([, file]) => read(file)).join('');
 }
 
 test('the help loads no planner, and a plan in a terminal loads no HTTP client', async () => {
-  const [help, plan] = [await codeLoadedBy('--help'), await codeLoadedBy('demo')];
+  const [help, plan] = [await codeLoadedBy('index.js', '--help'), await codeLoadedBy('index.js', 'demo')];
   expect([help, plan].map((code) => code.includes('function makePlan('))).toEqual([false, true]);
   expect(packagesIn(plan)).toContain('yaml');
   expect(packagesIn(plan).filter((name) => /undici|@octokit|@actions\/(?:core|github)/.test(name))).toEqual([]);
+});
+
+test('the post step loads nothing that could run a command', async () => {
+  const code = await codeLoadedBy('post.js');
+  const functions = ['cleanUp', 'runAction', 'runCli', 'invoke', 'makePlan'];
+  expect(functions.filter((name) => code.includes(`function ${name}(`))).toEqual(['cleanUp']);
+});
+
+test('the bundle repeats no large module', () => {
+  const modules = globSync('**/*.js', { cwd: join(root, 'dist') }).flatMap((file) =>
+    read(file).split(/^(?=\/\*\*\*\/ \d+:$)/m),
+  );
+  const copies = Map.groupBy(modules, (text) => /^\/\*\*\*\/ (\d+):/.exec(text)?.[1] ?? text);
+  const repeated = [...copies.values()].flatMap(([, ...others]) => others);
+  expect(copies.size).toBeGreaterThan(100);
+  // The bundler copies a few small modules into each chunk that needs them, because a chunk of their own would be tiny.
+  expect(repeated.join('').length).toBeLessThan(40_000);
 });
 
 test('the packages of every chunk have their licence in the bundle', () => {

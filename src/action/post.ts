@@ -1,12 +1,12 @@
 // The entry point of the post step. The runner also starts that step if the main step was cancelled before it could save
-// any state, so it has a bundle of its own, which contains no command.
+// any state, so it must not depend on that state to tell the two steps apart. It imports no command.
 
 import * as core from '@actions/core';
-import { closeAbandonedCheckRun } from '../github/check-run.js';
+import { closeAbandonedCheckRun } from '../github/abandoned-check-run.js';
 import { maskSecret, processLogger } from '../github/logger.js';
 import { loadToolkit } from '../github/toolkit.js';
 import { messageOf } from '../messages/errors.js';
-import { listSecretInputs } from '../settings/settings.js';
+import { listSecretInputs } from '../settings/secret-inputs.js';
 import { removeDirectory } from '../system/remove-directory.js';
 import { STATE } from './state.js';
 

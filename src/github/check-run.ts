@@ -2,6 +2,7 @@ import type { Logger } from '../messages/logger.js';
 import type { Annotation } from '../report/formats/annotations.js';
 import type { Verdict } from '../report/verdict.js';
 import { memoizeByText } from '../state/memoize.js';
+import { completeCheckRun, type OpenCheckRun } from './abandoned-check-run.js';
 import { describeApiError, isDenied } from './api-errors.js';
 import type { GitHub } from './client.js';
 import { listMarkedRuns, type MarkedRun } from './lost-runs.js';
@@ -27,15 +28,6 @@ export interface CheckRunTarget {
   readonly externalId?: string;
   /** The workflow run's page. */
   readonly detailsUrl: string | null;
-}
-
-/** Identifies a check run that the post step may need to close. */
-export interface OpenCheckRun {
-  readonly owner: string;
-  readonly repo: string;
-  readonly id: number;
-  /** Set once the run has a result, in case the final update fails. */
-  readonly outcome?: { readonly conclusion: Verdict['conclusion']; readonly title: string };
 }
 
 export interface FinalReport {
@@ -201,35 +193,6 @@ export function createCheckRunReader(
   return memoizeByText((ref) =>
     github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }),
   );
-}
-
-/** Closes a check run that the main step left open: with the run's result if it has one, or else as cancelled. */
-export async function closeAbandonedCheckRun(
-  github: GitHub,
-  { owner, repo, id, outcome }: OpenCheckRun,
-  logger: Logger,
-): Promise<void> {
-  const { conclusion, title } = outcome ?? { conclusion: 'cancelled', title: 'The run was interrupted' };
-  const summary =
-    outcome === undefined
-      ? 'The run ended without a report, and may have left a node cordoned or stopped. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.'
-      : 'The report could not be sent to this check run. See the job summary and log.';
-  await completeCheckRun(github, { owner, repo, id }, conclusion, { title, summary }, logger);
-}
-
-async function completeCheckRun(
-  github: GitHub,
-  { owner, repo, id }: OpenCheckRun,
-  conclusion: Verdict['conclusion'],
-  output: CheckRunOutput,
-  logger: Logger,
-): Promise<void> {
-  try {
-    const body = { status: 'completed', conclusion, output: toApiOutput(output) } as const;
-    await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
-  } catch (error) {
-    logger.notice(`Cannot close check run ${id}. ${describeApiError(error, 'checks: write')}`);
-  }
 }
 
 function toApiOutput(output: CheckRunOutput, annotations: readonly Annotation[] = []) {

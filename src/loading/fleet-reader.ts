@@ -14,7 +14,7 @@ import type { SopsDecrypter } from '../inventory/sops.js';
 import type { ProblemCode } from '../messages/problem.js';
 import type { Settings } from '../settings/settings.js';
 import { type Audience, Confidential } from './secrets/confidential.js';
-import { secretsToMask } from './secrets/public-text.js';
+import { secretsToMask } from './secrets/runner-masks.js';
 
 const AUTO_DISCOVERY = { inventory: null, clusterGroups: [], serverGroups: [], agentGroups: [] };
 const NOT_FOUND_CODES: readonly ProblemCode[] = ['no-inventory', 'no-such-group'];

@@ -6,7 +6,8 @@ import { writeOutputs } from '../../src/github/outputs.js';
 import type { OptionName } from '../../src/messages/option-names.js';
 import { COMMANDS, MODES } from '../../src/operations/command-properties.js';
 import { DEPRECATED_INPUTS } from '../../src/settings/deprecated-inputs.js';
-import { listSecretInputs, readSettings } from '../../src/settings/settings.js';
+import { listSecretInputs } from '../../src/settings/secret-inputs.js';
+import { readSettings } from '../../src/settings/settings.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,11 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import {
-  CheckRun,
-  type CheckRunOutput,
-  closeAbandonedCheckRun,
-  type FinalReport,
-  type OpenCheckRun,
-} from '../../src/github/check-run.js';
+import { closeAbandonedCheckRun, type OpenCheckRun } from '../../src/github/abandoned-check-run.js';
+import { CheckRun, type CheckRunOutput, type FinalReport } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
 import type { Annotation } from '../../src/report/formats/annotations.js';
 import { GitHubServer } from '../helpers/github-server.js';

@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import type { OpenCheckRun } from '../../github/check-run.js';
+import type { OpenCheckRun } from '../../github/abandoned-check-run.js';
 import { type Payload, readEvent } from '../../github/events.js';
 import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../../github/logger.js';
 import {
@@ -20,7 +20,8 @@ import type { Block } from '../../report/block.js';
 import type { Failure, RunReport } from '../../report/run-report.js';
 import type { Verdict } from '../../report/verdict.js';
 import { deprecationNotices } from '../../settings/deprecated-inputs.js';
-import { listSecretInputs, readSettings } from '../../settings/settings.js';
+import { listSecretInputs } from '../../settings/secret-inputs.js';
+import { readSettings } from '../../settings/settings.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import { Progress, type ProgressView } from '../progress/progress.js';
 import { createStepLog } from '../progress/progress-log.js';

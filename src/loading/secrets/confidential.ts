@@ -12,8 +12,9 @@ import type { ConfidentialValue, Inventory } from '../../inventory/inventory.js'
 import type { Legend } from '../../report/formats/legend.js';
 import { MIN_SECRET_LENGTH } from '../../text/secret-names.js';
 import { mapStrings, type Replace } from './map-strings.js';
+import { isOrdinary } from './ordinary-values.js';
 import { createReplacer, describePlaceholder, placeholderOf } from './placeholders.js';
-import { isOrdinary, type Reading } from './public-text.js';
+import type { Reading } from './public-text.js';
 
 /** Who can read the output: only the operator who typed the command, or everyone with access to a log or to GitHub. */
 export type Audience = 'operator' | 'others';

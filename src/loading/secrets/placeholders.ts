@@ -9,7 +9,8 @@ import type { ConfidentialValue } from '../../inventory/inventory.js';
 import { MAX_SHOWN_LENGTH } from '../../inventory/value.js';
 import { shellWord } from '../../text/quoting.js';
 import type { Replace } from './map-strings.js';
-import { findPublicTexts, isOrdinary, type Reading } from './public-text.js';
+import { isOrdinary } from './ordinary-values.js';
+import { findPublicTexts, type Reading } from './public-text.js';
 
 /** Stands for a decrypted value of a variable that fleet-role does not read. */
 const UNUSED_PLACEHOLDER = 'HIDDEN_VALUE';

@@ -1,8 +1,8 @@
-export const id = 581;
-export const ids = [581];
+export const id = 898;
+export const ids = [898];
 export const modules = {
 
-/***/ 29581:
+/***/ 71898:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -13,16 +13,18 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
-// EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
-var shared_context = __webpack_require__(20354);
-// EXTERNAL MODULE: ./lib/commands/shared/io.js
-var shared_io = __webpack_require__(37436);
-// EXTERNAL MODULE: ./lib/commands/shared/plan-merge.js + 2 modules
-var plan_merge = __webpack_require__(7980);
+// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 16 modules
+var invocation_context = __webpack_require__(84138);
+// EXTERNAL MODULE: ./lib/commands/invocation/io.js
+var invocation_io = __webpack_require__(65749);
+// EXTERNAL MODULE: ./lib/commands/merge-prediction/plan-merge.js + 2 modules
+var plan_merge = __webpack_require__(93071);
 // EXTERNAL MODULE: ./lib/github/events.js
 var events = __webpack_require__(76322);
-// EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 2 modules
-var secrets_confidential = __webpack_require__(86608);
+// EXTERNAL MODULE: ./lib/inventory-editor/workspace.js
+var workspace = __webpack_require__(2743);
+// EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 4 modules
+var secrets_confidential = __webpack_require__(7361);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/report/block.js
@@ -37,18 +39,16 @@ var legend = __webpack_require__(84976);
 var report_verdict = __webpack_require__(60975);
 // EXTERNAL MODULE: ./lib/settings/settings.js + 1 modules
 var settings = __webpack_require__(96955);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/workspace.js
-var workspace = __webpack_require__(44636);
-// EXTERNAL MODULE: ./lib/cli/print.js
-var print = __webpack_require__(17721);
+// EXTERNAL MODULE: ./lib/terminal/print.js
+var print = __webpack_require__(11551);
 // EXTERNAL MODULE: ./lib/inventory/credentials.js
 var credentials = __webpack_require__(18062);
+// EXTERNAL MODULE: ./lib/inventory-editor/edit-diff.js + 2 modules
+var edit_diff = __webpack_require__(16655);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/text/secret-names.js
 var secret_names = __webpack_require__(76938);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/edit-diff.js + 2 modules
-var edit_diff = __webpack_require__(76172);
 // EXTERNAL MODULE: ./lib/fleet/discovery/group-names.js
 var group_names = __webpack_require__(35143);
 // EXTERNAL MODULE: ./lib/fleet/fleet.js
@@ -59,7 +59,7 @@ var lost_hosts = __webpack_require__(45212);
 var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
-;// CONCATENATED MODULE: ./lib/cli/move/request.js
+;// CONCATENATED MODULE: ./lib/move/request.js
 
 
 
@@ -141,9 +141,9 @@ var find_clusters = __webpack_require__(6604);
 var pinned_clusters = __webpack_require__(9975);
 // EXTERNAL MODULE: ./lib/fleet/discovery/pins.js
 var pins = __webpack_require__(82785);
-// EXTERNAL MODULE: ./lib/cli/move/role-variables.js
-var role_variables = __webpack_require__(85712);
-;// CONCATENATED MODULE: ./lib/cli/move/role-groups.js
+// EXTERNAL MODULE: ./lib/move/role-variables.js
+var role_variables = __webpack_require__(35057);
+;// CONCATENATED MODULE: ./lib/move/role-groups.js
 
 
 
@@ -207,7 +207,7 @@ function groupOfFile(path) {
     return /(?:^|\/)group_vars\/([^/]+?)(?:(?:\.sops)?\.(?:ya?ml|json))?(?:\/|$)/.exec(path)?.[1];
 }
 
-;// CONCATENATED MODULE: ./lib/cli/move/group-warnings.js
+;// CONCATENATED MODULE: ./lib/move/group-warnings.js
 
 
 
@@ -259,7 +259,7 @@ var inventory_templates = __webpack_require__(34554);
 var value = __webpack_require__(17969);
 // EXTERNAL MODULE: ./lib/messages/problem.js
 var problem = __webpack_require__(14215);
-;// CONCATENATED MODULE: ./lib/cli/move/unread-files.js
+;// CONCATENATED MODULE: ./lib/move/unread-files.js
 
 
 
@@ -302,7 +302,7 @@ function changedIgnoredFiles({ before, after }, host) {
     });
 }
 
-;// CONCATENATED MODULE: ./lib/cli/move/keep-settings.js
+;// CONCATENATED MODULE: ./lib/move/keep-settings.js
 
 
 
@@ -408,7 +408,7 @@ function listInheritedOnlyIn(inventory, other, draft, host) {
     return inherited;
 }
 
-;// CONCATENATED MODULE: ./lib/cli/move/display.js
+;// CONCATENATED MODULE: ./lib/move/display.js
 
 
 
@@ -467,8 +467,8 @@ function adviseAdoption({ cluster: { name }, isLost }) {
     return `fleet-role does not manage ${name} yet. "fleet-role init" and an adoption with the current roles must come first.`;
 }
 
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/draft.js + 3 modules
-var inventory_editor_draft = __webpack_require__(23762);
+// EXTERNAL MODULE: ./lib/inventory-editor/draft.js + 3 modules
+var inventory_editor_draft = __webpack_require__(89956);
 // EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
 var discovered_cluster = __webpack_require__(33912);
 // EXTERNAL MODULE: ./lib/fleet/host-aliases.js
@@ -479,11 +479,11 @@ var join_urls = __webpack_require__(88721);
 var tools = __webpack_require__(31747);
 // EXTERNAL MODULE: ./lib/fleet/variable-reader.js
 var variable_reader = __webpack_require__(87052);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/entries.js
-var entries = __webpack_require__(98049);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/lines.js
-var lines = __webpack_require__(43974);
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/text/comments.js
+// EXTERNAL MODULE: ./lib/inventory-editor/text/entries.js
+var entries = __webpack_require__(53204);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/lines.js
+var lines = __webpack_require__(22447);
+;// CONCATENATED MODULE: ./lib/inventory-editor/text/comments.js
 
 
 const COMMENTED_OUT_FORMS = [
@@ -519,9 +519,9 @@ function findComment(line) {
     return COMMENT.exec(line.replace(THROUGH_QUOTED_STRINGS, ''))?.[0];
 }
 
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/host-ranges.js
-var host_ranges = __webpack_require__(22430);
-;// CONCATENATED MODULE: ./lib/cli/move/relocate.js
+// EXTERNAL MODULE: ./lib/inventory-editor/text/host-ranges.js
+var host_ranges = __webpack_require__(47995);
+;// CONCATENATED MODULE: ./lib/move/relocate.js
 
 
 
@@ -602,7 +602,7 @@ function describeRelocation(draft, { host, leaves, joins }, all) {
     return `Move ${host} with its variables from ${oldPlaces} to ${newPlaces}.`;
 }
 
-;// CONCATENATED MODULE: ./lib/cli/move/first-server.js
+;// CONCATENATED MODULE: ./lib/move/first-server.js
 
 
 
@@ -726,7 +726,7 @@ function findMatchingAddress(draft, { from, first, cluster }, address) {
         : survivor?.otherAddresses?.[variable];
 }
 
-;// CONCATENATED MODULE: ./lib/cli/move/group-changes.js
+;// CONCATENATED MODULE: ./lib/move/group-changes.js
 
 
 function planRelocations(inventory, move) {
@@ -783,9 +783,9 @@ function chooseGroupsForOldServer(inventory, { from, cluster }, agentGroups) {
     return lastGeneral === undefined ? widest : [lastGeneral];
 }
 
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/group-all.js
-var group_all = __webpack_require__(31012);
-;// CONCATENATED MODULE: ./lib/cli/move/lost-hosts.js
+// EXTERNAL MODULE: ./lib/inventory-editor/group-all.js
+var group_all = __webpack_require__(29059);
+;// CONCATENATED MODULE: ./lib/move/lost-hosts.js
 
 
 
@@ -835,9 +835,9 @@ function namesIn({ written }) {
 
 // EXTERNAL MODULE: ./lib/fleet/diff/compare-clusters.js + 1 modules
 var compare_clusters = __webpack_require__(60760);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/changed-variables.js
-var changed_variables = __webpack_require__(52045);
-;// CONCATENATED MODULE: ./lib/cli/move/verify.js
+// EXTERNAL MODULE: ./lib/inventory-editor/changed-variables.js
+var changed_variables = __webpack_require__(83022);
+;// CONCATENATED MODULE: ./lib/move/verify.js
 
 
 
@@ -905,7 +905,7 @@ function variableEffects({ before, after }, { from, to, first }, moved) {
         .map(({ host, name }) => `${name} of ${host} would change.`);
 }
 
-;// CONCATENATED MODULE: ./lib/cli/move/draft-move.js
+;// CONCATENATED MODULE: ./lib/move/draft-move.js
 
 
 
@@ -950,7 +950,7 @@ async function draftWith(project, move, relocations) {
 
 // EXTERNAL MODULE: ./lib/fleet/read-fleet.js
 var read_fleet = __webpack_require__(72287);
-;// CONCATENATED MODULE: ./lib/cli/move/history.js
+;// CONCATENATED MODULE: ./lib/move/history.js
 
 const MAX_VERSIONS = 30;
 function readHistory({ checkout, source, inputs }, repository) {
@@ -974,9 +974,9 @@ function readHistory({ checkout, source, inputs }, repository) {
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/github/merge-effect.js + 1 modules
 var merge_effect = __webpack_require__(47260);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/unpublished.js
-var unpublished = __webpack_require__(28706);
-;// CONCATENATED MODULE: ./lib/cli/move/next-commands.js
+// EXTERNAL MODULE: ./lib/inventory-editor/unpublished.js
+var unpublished = __webpack_require__(57673);
+;// CONCATENATED MODULE: ./lib/move/next-commands.js
 
 
 
@@ -1088,11 +1088,11 @@ function commandBlock(title, lines) {
     return { kind: 'preformatted', isCommand: true, title, lines };
 }
 
+// EXTERNAL MODULE: ./lib/inventory-editor/search.js
+var inventory_editor_search = __webpack_require__(86680);
 // EXTERNAL MODULE: ./lib/text/sentences.js
 var sentences = __webpack_require__(69549);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/search.js
-var inventory_editor_search = __webpack_require__(74097);
-;// CONCATENATED MODULE: ./lib/cli/move/references.js
+;// CONCATENATED MODULE: ./lib/move/references.js
 
 
 
@@ -1140,7 +1140,7 @@ function linesNaming(text, aliases) {
     return lines.flatMap((line, index) => ((0,host_aliases/* mentions */.wy)(line.replace(references_COMMENT, ''), aliases) ? index + 1 : []));
 }
 
-;// CONCATENATED MODULE: ./lib/cli/move/move.js
+;// CONCATENATED MODULE: ./lib/move/move.js
 
 
 
@@ -1239,16 +1239,16 @@ function rejectUnsupportedOptions(options) {
 }
 function readSettingsForOfflinePlan({ readInput }) {
     const overrides = { mode: 'plan', host: '', ref: '', observe: 'false', 'dry-run': 'false' };
-    return (0,settings/* readSettings */.sb)((name) => overrides[name] ?? readInput(name));
+    return (0,settings/* readSettings */.s)((name) => overrides[name] ?? readInput(name));
 }
 function createMaskedOutput({ io }, draft) {
-    const confidential = new secrets_confidential/* Confidential */.F((0,shared_io/* audienceOf */.O)(io)).add(draft.before).add(draft.after);
+    const confidential = new secrets_confidential/* Confidential */.F((0,invocation_io/* audienceOf */.O)(io)).add(draft.before).add(draft.after);
     return (...parts) => (0,print/* show */.WU)((0,legend/* withLegend */.m)(confidential.hide(parts.flat()), confidential.legend));
 }
 async function planDraft({ settings, io, repository }, draft) {
     const run = (0,events/* localRun */.p)({ ...settings, baseRef: settings.baseRef ?? 'HEAD' });
     const edited = (0,workspace/* withWorkTree */.yU)(repository, draft.after.files);
-    const context = await (0,shared_context/* createContext */.q6)({ ...settings, inventory: draft.before.inputs.inventory }, run, io, edited);
+    const context = await (0,invocation_context/* createContext */.q6)({ ...settings, inventory: draft.before.inputs.inventory }, run, io, edited);
     return context.fleets.confidential.hide({ ...(await (0,plan_merge/* planMerge */.Y)(context)), isDraft: true });
 }
 function isRefusedAsAdoption({ plan }) {
@@ -1264,7 +1264,7 @@ function listFilesNamingFormerServer({ plan }) {
 
 /***/ }),
 
-/***/ 85712:
+/***/ 35057:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {

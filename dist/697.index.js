@@ -1,8 +1,8 @@
-export const id = 655;
-export const ids = [655];
+export const id = 697;
+export const ids = [697];
 export const modules = {
 
-/***/ 52045:
+/***/ 83022:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -24,7 +24,7 @@ function changedVariables(before, after) {
 
 /***/ }),
 
-/***/ 23762:
+/***/ 89956:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -55,7 +55,7 @@ var external_node_path_ = __webpack_require__(76760);
 var inventory_dumps = __webpack_require__(21223);
 // EXTERNAL MODULE: ./lib/inventory/paths.js
 var paths = __webpack_require__(15360);
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/generated-files.js
+;// CONCATENATED MODULE: ./lib/inventory-editor/generated-files.js
 
 
 
@@ -97,23 +97,23 @@ function writesFile(module, text, path) {
     });
 }
 
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/ignored-files.js
-var ignored_files = __webpack_require__(48781);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/entries.js
-var entries = __webpack_require__(98049);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/host-ranges.js
-var host_ranges = __webpack_require__(22430);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/ini.js
-var ini = __webpack_require__(99655);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/lines.js
-var text_lines = __webpack_require__(43974);
+// EXTERNAL MODULE: ./lib/inventory-editor/ignored-files.js
+var ignored_files = __webpack_require__(86986);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/entries.js
+var entries = __webpack_require__(53204);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/host-ranges.js
+var host_ranges = __webpack_require__(47995);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/ini.js
+var ini = __webpack_require__(13954);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/lines.js
+var text_lines = __webpack_require__(22447);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/yaml-entries.js
-var yaml_entries = __webpack_require__(20631);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/yaml-values.js
-var yaml_values = __webpack_require__(25121);
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/text/yaml-keys.js
+// EXTERNAL MODULE: ./lib/inventory-editor/text/yaml-entries.js
+var yaml_entries = __webpack_require__(60072);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/yaml-values.js
+var yaml_values = __webpack_require__(95144);
+;// CONCATENATED MODULE: ./lib/inventory-editor/text/yaml-keys.js
 
 
 
@@ -177,7 +177,7 @@ function withoutEmptyAllVars(text) {
     return ONLY_ALL_AND_VARS.test(text.slice(unneeded.start, unneeded.end)) ? (0,entries/* removeEntry */.b4)(text, unneeded) : text;
 }
 
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/text/yaml.js
+;// CONCATENATED MODULE: ./lib/inventory-editor/text/yaml.js
 
 
 
@@ -232,9 +232,9 @@ function assignForGroup(text, group, name, value) {
     return group === 'all' ? withoutEmptyAllVars(remaining) : remaining;
 }
 
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/variables-files.js
-var variables_files = __webpack_require__(59350);
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/draft.js
+// EXTERNAL MODULE: ./lib/inventory-editor/variables-files.js
+var variables_files = __webpack_require__(25093);
+;// CONCATENATED MODULE: ./lib/inventory-editor/draft.js
 
 
 
@@ -396,7 +396,7 @@ function describeAssignment(file, name, value) {
 
 /***/ }),
 
-/***/ 31012:
+/***/ 29059:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -412,8 +412,8 @@ function describeAssignment(file, name, value) {
 /* harmony import */ var _inventory_exports_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(28771);
 /* harmony import */ var _inventory_paths_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15360);
 /* harmony import */ var _inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(71170);
-/* harmony import */ var _changed_variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52045);
-/* harmony import */ var _variables_files_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(59350);
+/* harmony import */ var _changed_variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(83022);
+/* harmony import */ var _variables_files_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(25093);
 
 
 
@@ -492,7 +492,7 @@ async function findGroupVarsSharing(project) {
 
 /***/ }),
 
-/***/ 74097:
+/***/ 86680:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -511,7 +511,7 @@ function trackedFilesWith(checkout, words) {
 
 /***/ }),
 
-/***/ 98049:
+/***/ 53204:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -522,7 +522,7 @@ function trackedFilesWith(checkout, words) {
 /* harmony export */   zP: () => (/* binding */ copyOf)
 /* harmony export */ });
 /* harmony import */ var _inventory_host_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66233);
-/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43974);
+/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22447);
 
 
 function isEntryOf({ key }, host) {
@@ -568,14 +568,14 @@ function removeEntry(text, { style, start, end }) {
 
 /***/ }),
 
-/***/ 22430:
+/***/ 47995:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   _: () => (/* binding */ splitRange)
 /* harmony export */ });
 /* harmony import */ var _inventory_host_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66233);
-/* harmony import */ var _entries_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98049);
+/* harmony import */ var _entries_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53204);
 
 
 const SINGLE_RANGE = /^([^[]+)\[\w+:\w+\]([^[:]*)(?::\d+)?$/;
@@ -605,7 +605,7 @@ function compressToRange(pattern, names) {
 
 /***/ }),
 
-/***/ 99655:
+/***/ 13954:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -613,8 +613,8 @@ function compressToRange(pattern, names) {
 /* harmony export */ });
 /* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
 /* harmony import */ var _inventory_inventory_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68486);
-/* harmony import */ var _entries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98049);
-/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43974);
+/* harmony import */ var _entries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53204);
+/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22447);
 
 
 
@@ -696,7 +696,7 @@ function literal(value, isQuoted) {
 
 /***/ }),
 
-/***/ 43974:
+/***/ 22447:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -741,7 +741,7 @@ function indentAt(text, offset) {
 
 /***/ }),
 
-/***/ 20631:
+/***/ 60072:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -752,7 +752,7 @@ function indentAt(text, offset) {
 /* harmony export */   qo: () => (/* binding */ parseRoot)
 /* harmony export */ });
 /* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38815);
-/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43974);
+/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22447);
 
 
 function parseRoot(text) {
@@ -815,7 +815,7 @@ function findPair(pairs, key) {
 
 /***/ }),
 
-/***/ 25121:
+/***/ 95144:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -824,9 +824,9 @@ function findPair(pairs, key) {
 /* harmony export */   zU: () => (/* binding */ formatInline)
 /* harmony export */ });
 /* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38815);
-/* harmony import */ var _entries_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98049);
-/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43974);
-/* harmony import */ var _yaml_entries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20631);
+/* harmony import */ var _entries_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53204);
+/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22447);
+/* harmony import */ var _yaml_entries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60072);
 
 
 
@@ -877,7 +877,7 @@ function replaceListItems(text, list, values) {
 
 /***/ }),
 
-/***/ 59350:
+/***/ 25093:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {

@@ -1,8 +1,8 @@
-export const id = 365;
-export const ids = [365];
+export const id = 70;
+export const ids = [70];
 export const modules = {
 
-/***/ 65365:
+/***/ 27070:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -11,18 +11,18 @@ __webpack_require__.d(__webpack_exports__, {
   runExport: () => (/* binding */ runExport)
 });
 
+// EXTERNAL MODULE: ./lib/inventory-editor/edit-diff.js + 2 modules
+var edit_diff = __webpack_require__(16655);
+// EXTERNAL MODULE: ./lib/inventory-editor/ignored-files.js
+var ignored_files = __webpack_require__(86986);
+// EXTERNAL MODULE: ./lib/inventory-editor/workspace.js
+var inventory_editor_workspace = __webpack_require__(2743);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/settings/settings.js + 1 modules
 var settings_settings = __webpack_require__(96955);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/edit-diff.js + 2 modules
-var edit_diff = __webpack_require__(76172);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/ignored-files.js
-var ignored_files = __webpack_require__(48781);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/workspace.js
-var inventory_editor_workspace = __webpack_require__(44636);
-// EXTERNAL MODULE: ./lib/cli/print.js
-var print = __webpack_require__(17721);
+// EXTERNAL MODULE: ./lib/terminal/print.js
+var print = __webpack_require__(11551);
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/inventory/exports.js
@@ -35,11 +35,11 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_os_ = __webpack_require__(48161);
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
-// EXTERNAL MODULE: ./lib/commands/shared/io.js
-var io = __webpack_require__(37436);
+// EXTERNAL MODULE: ./lib/commands/invocation/io.js
+var io = __webpack_require__(65749);
 // EXTERNAL MODULE: ./lib/inventory/value.js
 var inventory_value = __webpack_require__(17969);
-;// CONCATENATED MODULE: ./lib/cli/export/listing.js
+;// CONCATENATED MODULE: ./lib/export/listing.js
 
 const EXPORTED = [
     'ansible_host',
@@ -121,7 +121,7 @@ function isEmpty(value) {
     return Object.keys(value).length === 0;
 }
 
-;// CONCATENATED MODULE: ./lib/cli/export/ansible.js
+;// CONCATENATED MODULE: ./lib/export/ansible.js
 
 
 
@@ -171,7 +171,7 @@ function withPasswordFile(password, work) {
     }
 }
 
-;// CONCATENATED MODULE: ./lib/cli/export/export-source.js
+;// CONCATENATED MODULE: ./lib/export/export-source.js
 
 
 
@@ -215,7 +215,7 @@ var search_rounds = __webpack_require__(71170);
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/text/sentences.js
 var sentences = __webpack_require__(69549);
-;// CONCATENATED MODULE: ./lib/cli/export/next-steps.js
+;// CONCATENATED MODULE: ./lib/export/next-steps.js
 
 
 
@@ -281,9 +281,9 @@ var inventory = __webpack_require__(25532);
 var inventory_paths = __webpack_require__(15360);
 // EXTERNAL MODULE: ./lib/inventory/variables-files.js
 var variables_files = __webpack_require__(59531);
-// EXTERNAL MODULE: ./lib/cli/move/role-variables.js
-var role_variables = __webpack_require__(85712);
-;// CONCATENATED MODULE: ./lib/cli/export/omitted-variables.js
+// EXTERNAL MODULE: ./lib/move/role-variables.js
+var role_variables = __webpack_require__(35057);
+;// CONCATENATED MODULE: ./lib/export/omitted-variables.js
 
 
 
@@ -331,7 +331,7 @@ async function readInventory(files, sources, inputs) {
     return new inventory/* Inventory */.r(own, reader, playbookDir, [...files.entries.keys()]);
 }
 
-;// CONCATENATED MODULE: ./lib/cli/export/sources.js
+;// CONCATENATED MODULE: ./lib/export/sources.js
 
 
 
@@ -399,7 +399,7 @@ async function readDynamicSources(files, source, password) {
     return new Map([...texts].filter(([, text]) => (0,inventory_exports/* isDynamic */.Q)(text)));
 }
 
-;// CONCATENATED MODULE: ./lib/cli/export/export.js
+;// CONCATENATED MODULE: ./lib/export/export.js
 
 
 
@@ -414,7 +414,7 @@ async function runExport(options, { readInput, operator }, logger) {
     const unsupported = ['ref', 'base-ref', 'json', 'detailed-exitcode'].find((name) => name in options);
     if (unsupported !== undefined)
         throw new errors/* UserError */.yo(`The export command does not accept --${unsupported}. Remove it.`);
-    const settings = (0,settings_settings/* readSettings */.sb)((name) => (name === 'mode' ? 'status' : readInput(name)));
+    const settings = (0,settings_settings/* readSettings */.s)((name) => (name === 'mode' ? 'status' : readInput(name)));
     await (0,inventory_editor_workspace/* withWorkspace */.A2)('export', settings, operator, logger, exportInventory);
     return 0;
 }
@@ -444,7 +444,7 @@ async function readWorkingTree({ settings, checkout, repository }) {
 
 /***/ }),
 
-/***/ 85712:
+/***/ 35057:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {

@@ -1,5 +1,5 @@
-export const id = 97;
-export const ids = [97];
+export const id = 750;
+export const ids = [750];
 export const modules = {
 
 /***/ 31587:
@@ -514,7 +514,7 @@ function withoutUuid(holder) {
 
 /***/ }),
 
-/***/ 2899:
+/***/ 88856:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -1907,7 +1907,7 @@ var last_applied_record = __webpack_require__(93448);
 
 const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
 const WITHOUT_FORMAT_1_KEYS = { started: null, begun: null, group: null, identity: null };
-function record(servers, isManaged, options, pending = last_applied_record/* NO_PENDING_WORK */.M) {
+function record(servers, isManaged, options, pending = last_applied_record/* NO_PENDING_WORK */.MU) {
     const data = { ...WITHOUT_FORMAT_1_KEYS, ...options.record, run: options.run, pending: formatPending(pending) };
     return (0,api_outage/* despiteOutage */.E1)(options, () => isManaged ? patchOrCreate(servers, data) : servers.execute(['delete', ...RECORD, '--ignore-not-found']));
 }
@@ -1934,7 +1934,7 @@ function patch(servers, data) {
     return servers.execute(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
 }
 function formatPending(pending) {
-    return (0,last_applied_record/* isSameWork */.c)(pending, last_applied_record/* NO_PENDING_WORK */.M) ? null : JSON.stringify(pending);
+    return (0,last_applied_record/* isSameWork */.cq)(pending, last_applied_record/* NO_PENDING_WORK */.MU) ? null : JSON.stringify(pending);
 }
 function parseRecord(commit = '', repository = '', pendingText = '', maintenanceText = '', haltedUpgrade = '', wayBackText = '') {
     if (commit === '')
@@ -1942,7 +1942,7 @@ function parseRecord(commit = '', repository = '', pendingText = '', maintenance
     const pending = pendingText === '' ? undefined : parsePending(pendingText);
     const maintenance = maintenanceText === '' ? undefined : parseMaintenance(maintenanceText);
     const wayBack = wayBackText === '' ? undefined : parseWayBack(wayBackText);
-    if (!isCommit(commit) || repository === '' || pending === null || maintenance === null || wayBack === null) {
+    if (!(0,last_applied_record/* isCommit */.WM)(commit) || repository === '' || pending === null || maintenance === null || wayBack === null) {
         return (0,known/* unknown */.L5)('the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it');
     }
     let parsed = { commit, repository };
@@ -1970,8 +1970,8 @@ function parsePending(text) {
     try {
         const { commits, latest, unverified, deferred, removed } = JSON.parse(text);
         const isValid = [commits, unverified, deferred].every(Array.isArray) &&
-            (latest === null || isCommit(latest)) &&
-            [...commits, ...removed.map(({ commit }) => commit)].every(isCommit) &&
+            (latest === null || (0,last_applied_record/* isCommit */.WM)(latest)) &&
+            [...commits, ...removed.map(({ commit }) => commit)].every(last_applied_record/* isCommit */.WM) &&
             [...unverified, ...deferred, ...removed.map(({ host }) => host)].every((name) => typeof name === 'string');
         return isValid ? { commits, latest, unverified, deferred, removed } : null;
     }
@@ -2010,9 +2010,6 @@ function hasValidActiveHost({ active, pending }) {
 }
 function isText(value) {
     return typeof value === 'string';
-}
-function isCommit(value) {
-    return typeof value === 'string' && /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(value);
 }
 
 // EXTERNAL MODULE: ./lib/fleet/critical-flags.js
@@ -3297,7 +3294,7 @@ function readFormat1(lines) {
     };
     const installed = SCRIPTS.filter((name) => linesOf(name).length > 0);
     const textOf = (name) => `${linesOf(name).join('\n')}\n`;
-    const outdatedScripts = installed.filter((name) => textOf(name) !== (0,assets/* asset */.L)(`node/${name}`));
+    const outdatedScripts = installed.filter((name) => textOf(name) !== (0,assets/* asset */.LY)(`node/${name}`));
     return {
         outdatedScripts,
         modifiedScripts: outdatedScripts.filter((name) => !isReleased(name, textOf(name))),
@@ -3308,7 +3305,7 @@ function readFormat1(lines) {
 function upgradeScript({ format1, files, dockerError, containers: { server } }) {
     const commands = format1.outdatedScripts.map((name) => {
         const temporary = `fleet-role.d/.${name}.new`;
-        const write = `printf '%s' ${(0,quoting/* quote */.hD)((0,assets/* asset */.L)(`node/${name}`))} >${temporary} && chmod 755 ${temporary}`;
+        const write = `printf '%s' ${(0,quoting/* quote */.hD)((0,assets/* asset */.LY)(`node/${name}`))} >${temporary} && chmod 755 ${temporary}`;
         return `${write} && ${replace(temporary, `fleet-role.d/${name}`)}`;
     });
     if (format1.hasEnvComment) {
@@ -3797,7 +3794,7 @@ function readFile(facts, path, read) {
 function nodeFactsFunction() {
     const constants = { LEAF_CERTIFICATES: Object.values(RENEWED_CERTIFICATES).flat().join(' '), TRUSTED_CA: TRUSTED_CA, SERVER_CA: SERVER_CA };
     const assignments = Object.entries(constants).map(([name, value]) => `${name}=${(0,quoting/* quote */.hD)(value)}\n`);
-    return `node_facts() {\n${assignments.join('')}${(0,assets/* asset */.L)('hosts/probes/node-facts.sh')}}\n`;
+    return `node_facts() {\n${assignments.join('')}${(0,assets/* asset */.LY)('hosts/probes/node-facts.sh')}}\n`;
 }
 function parseNodeFacts(output) {
     const field = (key) => new RegExp(`^${key} (\\S+)`, 'm').exec(output)?.[1];
@@ -3858,7 +3855,7 @@ function buildProbeCommands({ container, readsDefinition, readsDatastore }) {
 }
 function volumeProbeScript(source, image, service) {
     const select = image === null
-        ? `${(0,assets/* asset */.L)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(service)}`
+        ? `${(0,assets/* asset */.LY)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(service)}`
         : `image=${(0,quoting/* quote */.hD)(image)}`;
     const run = `docker run --rm --pull never --network none --user 0 --volume ${(0,quoting/* quote */.hD)(`${source}:${CONTAINER_DATA_DIR}:ro`)} --entrypoint /bin/sh "$image" -c ${(0,quoting/* quote */.hD)(DATASTORE_PROBE)}`;
     const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${(0,quoting/* quote */.hD)(source)} >/dev/null`;
@@ -4421,7 +4418,7 @@ function sha256(data) {
 
 
 
-const TOKEN_DIGEST = (0,assets/* asset */.L)('hosts/probes/token-digest.sh');
+const TOKEN_DIGEST = (0,assets/* asset */.LY)('hosts/probes/token-digest.sh');
 function parseTokenDigest(output, label, otherwise) {
     const [, password, kind, authority] = new RegExp(`^${label} ([0-9a-f]{64}) (\\w+) (.*)$`, 'm').exec(output) ?? [];
     if (password === undefined)
@@ -4557,7 +4554,7 @@ function selectImageScript(upgrade) {
         .map(quoting/* quote */.hD)
         .join(' ');
     const override = `export K3S_VERSION=${(0,quoting/* quote */.hD)(spellVersion(project.env, version))}\n`;
-    return `${override}${(0,assets/* asset */.L)('hosts/compose/image.sh')}select_image ${args}\n`;
+    return `${override}${(0,assets/* asset */.LY)('hosts/compose/image.sh')}select_image ${args}\n`;
 }
 function stageImageScript(upgrade, source) {
     const service = (0,quoting/* quote */.hD)(serviceOf(upgrade));
@@ -4656,7 +4653,7 @@ async function inspectImage({ host, connection }, project, service, step, wanted
     const upgrade = describeUpgrade(host, project, step);
     const select = upgrade
         ? selectImageScript(upgrade)
-        : `${(0,assets/* asset */.L)('hosts/compose/image.sh')}load_service ${(0,quoting/* quote */.hD)(host.composeProject)} ${(0,quoting/* quote */.hD)(service)}\n`;
+        : `${(0,assets/* asset */.LY)('hosts/compose/image.sh')}load_service ${(0,quoting/* quote */.hD)(host.composeProject)} ${(0,quoting/* quote */.hD)(service)}\n`;
     const script = `${projectPreamble(host)}${select}inspect_image ${(0,quoting/* quote */.hD)(fallbackImage)} ${(0,quoting/* quote */.hD)(SCRIPT_IN_IMAGE)}`;
     const result = await connection.run(script, '', INSPECT_SECONDS);
     if (result.kind !== 'done')
@@ -4851,7 +4848,7 @@ async function checkPublishedPorts({ host, connection }, project, role) {
     const definition = project.definitions[role];
     if (!definition?.publishesPorts)
         return [];
-    const load = `${(0,assets/* asset */.L)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(definition.service)}\n`;
+    const load = `${(0,assets/* asset */.LY)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(definition.service)}\n`;
     const script = projectPreamble(host) + load + (0,remote_script/* remoteScript */.m)('hosts/compose/published-ports.sh');
     const [json = '', ...users] = (await run(connection, script)).split('\n');
     const ports = JSON.parse(/\[.*]/.exec(json)?.[0] ?? '[]');
@@ -5096,7 +5093,7 @@ const DATASTORE_SCRIPT = 'recover-datastore.sh';
 const RESET_JOB = 'fleet-role-reset';
 const GRACE_SECONDS = 120;
 function scriptArguments(...args) {
-    return ['-c', (0,assets/* asset */.L)(`node/${DATASTORE_SCRIPT}`), 'sh', ...args].map(quoting/* quote */.hD).join(' ');
+    return ['-c', (0,assets/* asset */.LY)(`node/${DATASTORE_SCRIPT}`), 'sh', ...args].map(quoting/* quote */.hD).join(' ');
 }
 function inspectArguments(dataDir, { snapshot, identity }) {
     return scriptArguments('inspect', `${dataDir}/server`, snapshot ?? '', identity ?? '');
@@ -5219,7 +5216,7 @@ async function changeDatastore(own, step) {
     return run(resetScript(server, command, step));
 }
 function resetScript(server, command, { id, timeoutSeconds }) {
-    const files = [WRAPPER, DATASTORE_SCRIPT].map((name) => `printf '%s' ${(0,quoting/* quote */.hD)((0,assets/* asset */.L)(`node/${name}`))} >${DIRECTORY}/${name} || exit 1`);
+    const files = [WRAPPER, DATASTORE_SCRIPT].map((name) => `printf '%s' ${(0,quoting/* quote */.hD)((0,assets/* asset */.LY)(`node/${name}`))} >${DIRECTORY}/${name} || exit 1`);
     const override = {
         volumes: [{ type: 'bind', source: `./${DIRECTORY}`, target: ROLE_MOUNT, read_only: true }],
         environment: { K3S_JOIN_SERVER_URL: '', K3S_URL: '' },
@@ -5494,7 +5491,7 @@ function stopScript(container) {
     return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
 }
 function startScript(isWatched) {
-    const watch = isWatched ? `${(0,assets/* asset */.L)('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
+    const watch = isWatched ? `${(0,assets/* asset */.LY)('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
     return `docker restart -t 60 "$new" || exit 1\n${watch}`;
 }
 function recordServersScript(host) {
@@ -5849,7 +5846,7 @@ function readBackScript(role, { services }) {
     const service = (0,known/* valueOr */.dd)(services, null)?.[role || 'server'];
     if (role === null || !service?.guarded || service.name === '')
         return '';
-    return `${(0,assets/* asset */.L)('hosts/compose/role-read-back.sh')}await_role ${(0,quoting/* quote */.hD)(service.name)} ${(0,quoting/* quote */.hD)(role)}`;
+    return `${(0,assets/* asset */.LY)('hosts/compose/role-read-back.sh')}await_role ${(0,quoting/* quote */.hD)(service.name)} ${(0,quoting/* quote */.hD)(role)}`;
 }
 async function runInProject({ connection, host }, script, seconds = 60) {
     return toStepResult(await connection.run(projectPreamble(host) + script, '', seconds));
@@ -5888,7 +5885,7 @@ function write(path, text, mode) {
     return `replace_file ${mode} ${path} ${(0,quoting/* quote */.hD)(text)}\n`;
 }
 function installScript(project) {
-    const script = write(`fleet-role.d/${entrypoint_SCRIPT}`, (0,assets/* asset */.L)(`node/${entrypoint_SCRIPT}`), '755');
+    const script = write(`fleet-role.d/${entrypoint_SCRIPT}`, (0,assets/* asset */.LY)(`node/${entrypoint_SCRIPT}`), '755');
     return `${script}${write(collection_override/* OVERRIDE */.X5, overrideText(project, INSTALLED_ENTRYPOINT), '644')}check_entrypoint ${INSTALLED_ENTRYPOINT}\n`;
 }
 function restoreScript(project) {
@@ -7430,14 +7427,14 @@ function escapeForUnit(text) {
     return text.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&');
 }
 function buildGuardFiles({ units, dataDir }) {
-    const text = (0,assets/* asset */.L)('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => escapeForUnit(dataDir));
+    const text = (0,assets/* asset */.LY)('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => escapeForUnit(dataDir));
     const names = [
         'k3s.service',
         'k3s-.service',
         ...units.map(({ unit }) => unit).filter((name) => !/^k3s[-.]/.test(name)),
     ];
     return [
-        { path: GUARD_SCRIPT, mode: '755', text: (0,assets/* asset */.L)('node/fleet-role-is.sh') },
+        { path: GUARD_SCRIPT, mode: '755', text: (0,assets/* asset */.LY)('node/fleet-role-is.sh') },
         ...names.map((name) => ({ path: dropInPath(name), mode: '644', text })),
     ];
 }
@@ -8329,7 +8326,7 @@ async function recovery_changeDatastore(machine, step) {
         script = `${recovery_RESET_FUNCTIONS}end_reset\n${script}`;
     if (step.action === 'reset-cluster') {
         await ensureFiles(machine, [
-            { path: SCRIPT_FILE, mode: '600', text: (0,assets/* asset */.L)(`node/${DATASTORE_SCRIPT}`) },
+            { path: SCRIPT_FILE, mode: '600', text: (0,assets/* asset */.LY)(`node/${DATASTORE_SCRIPT}`) },
             { path: UNIT_FILE, mode: '600', text: resetUnit(findServerService(machine), machine.dataDir, step) },
         ]);
         script = `${recovery_RESET_FUNCTIONS}run_reset`;
@@ -9120,7 +9117,7 @@ function keepAwake() {
     };
 }
 
-;// CONCATENATED MODULE: ./lib/commands/shared/clients.js
+;// CONCATENATED MODULE: ./lib/commands/execution/clients.js
 
 
 
@@ -9239,7 +9236,7 @@ function checkConnections({ inputs, settings, event, intent: { workflow } }) {
 
 /***/ }),
 
-/***/ 47142:
+/***/ 1:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -9296,7 +9293,7 @@ async function withConfidentialOutput(context, command) {
 
 /***/ }),
 
-/***/ 20354:
+/***/ 84138:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -9309,8 +9306,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: createIntent
 
-// EXTERNAL MODULE: ./lib/git/refs.js
-var refs = __webpack_require__(78816);
+// EXTERNAL MODULE: ./lib/github/merge-effect.js + 1 modules
+var merge_effect = __webpack_require__(47260);
 // EXTERNAL MODULE: ./lib/github/urls.js
 var urls = __webpack_require__(72401);
 ;// CONCATENATED MODULE: ./lib/github/workflow-access.js
@@ -9942,20 +9939,18 @@ function sshAddresses({ after, kept, inventory }) {
 var hidden_variables = __webpack_require__(52340);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/github/merge-effect.js + 1 modules
-var merge_effect = __webpack_require__(47260);
 // EXTERNAL MODULE: ./lib/inventory/variables-files.js
 var variables_files = __webpack_require__(59531);
-// EXTERNAL MODULE: ./lib/messages/workflow-form.js
-var workflow_form = __webpack_require__(40906);
 // EXTERNAL MODULE: ./lib/plan/inputs/plan-inputs.js + 2 modules
 var plan_inputs = __webpack_require__(32009);
+// EXTERNAL MODULE: ./lib/loading/fleet-reader.js + 2 modules
+var fleet_reader = __webpack_require__(70265);
 // EXTERNAL MODULE: ./node_modules/diff/libesm/diff/array.js
 var array = __webpack_require__(61318);
 // EXTERNAL MODULE: ./lib/git/fetch.js
 var fetch = __webpack_require__(49936);
-// EXTERNAL MODULE: ./lib/loading/fleet-reader.js + 1 modules
-var fleet_reader = __webpack_require__(14548);
+// EXTERNAL MODULE: ./lib/git/refs.js
+var refs = __webpack_require__(78816);
 ;// CONCATENATED MODULE: ./lib/loading/pull-request.js
 
 
@@ -10009,36 +10004,6 @@ function matchLines(inMerge, inHead) {
     return lines;
 }
 
-;// CONCATENATED MODULE: ./lib/loading/base-commit.js
-
-async function resolveBase(repository, base, head, fleetBranch) {
-    const found = (commit) => ({ commit, unreadable: null });
-    switch (base.kind) {
-        case 'ref':
-            return found(await repository.resolve(base.ref, 'base-ref'));
-        case 'fork': {
-            const tip = fleetBranch === null ? await repository.defaultBranch() : await repository.resolve(fleetBranch, 'branch');
-            if (tip === null)
-                return found(head);
-            return found((await repository.mergeBase(tip, head)) ?? head);
-        }
-        case 'pull-request': {
-            const { tip, ...selected } = await selectPullRequestCommits(repository, base, head);
-            const pullRequest = { branch: base.branch, tip, testMerge: selected.head === head ? null : selected.head };
-            if (selected.base !== null)
-                return { ...found(selected.base), pullRequest };
-            await repository.files(tip);
-            const why = `The merge base of the pull request with ${base.branch} cannot be found.`;
-            return { commit: null, unreadable: why };
-        }
-        case 'record': {
-            const { before } = base;
-            const isAncestor = before !== null && (await repository.isAncestor(before, head)) === 'yes';
-            return found(isAncestor ? before : null);
-        }
-    }
-}
-
 // EXTERNAL MODULE: ./lib/inventory/paths.js
 var paths = __webpack_require__(15360);
 ;// CONCATENATED MODULE: ./lib/loading/work-tree.js
@@ -10074,19 +10039,10 @@ async function withoutLineEndingChanges(changed, commit, workTree) {
 
 
 
-
-
-
-
-async function readFleets(repository, head, base, settings, mask, sops, audience = 'others') {
-    const { files: requested, ignoredInventory } = await listHeadFiles(repository, head, settings);
+async function readFleets(repository, { requested, files, ignoredInventory, base, newerCommits }, settings, mask, sops, audience = 'others') {
     const reader = new fleet_reader/* FleetReader */.G(repository, settings, mask, sops, audience);
     const at = (commit) => readAsBase(reader, commit, ignoredInventory);
-    const { commit, unreadable, pullRequest } = await resolveBase(repository, base, requested.commit, settings.branch);
-    const files = pullRequest?.testMerge ? await repository.files(pullRequest.testMerge) : requested;
-    const plansMerge = pullRequest !== undefined || 'isMergeQueue' in base;
-    if (plansMerge && (await (0,merge_effect/* findMergeEffect */.p)(files, settings.inventory)) === 'none')
-        (0,workflow_form/* markAsOnlyPlanning */.nE)();
+    const { commit, unreadable, pullRequest } = base;
     let before = commit === null ? { ...plan_inputs/* NO_BASE */.GX, unreadable } : await at(commit);
     let atBase = before.commit === null ? null : await reader.readEarlierCommit(before.commit);
     const atHead = await reader.readHead(files, atBase);
@@ -10112,7 +10068,7 @@ async function readFleets(repository, head, base, settings, mask, sops, audience
         confidential: reader.confidential,
         base: before,
         at,
-        newerCommits: () => findNewerCommits(repository, files.commit, base, settings),
+        newerCommits,
         changedFilesAt: async (one, other) => listEditedFiles(await reader.readEarlierCommit(one), other ? await reader.readEarlierCommit(other) : atHead),
         sameInventory: atBase !== null && changed.length === 0,
         changedFiles: changed,
@@ -10120,13 +10076,6 @@ async function readFleets(repository, head, base, settings, mask, sops, audience
         testMerge,
         movedBase,
     };
-}
-async function listHeadFiles(repository, head, settings) {
-    if (head === null && repository.hasWorkTree)
-        return readWorkTree(repository, settings);
-    const inputToBlame = settings.ref === null && settings.branch !== null ? 'branch' : 'ref';
-    const commit = await repository.resolve(head ?? (0,refs/* fleetBranchRef */.uI)(settings.branch), inputToBlame);
-    return { files: await repository.files(commit), ignoredInventory: null };
 }
 async function readAsBase(reader, commit, ignoredInventory) {
     if (ignoredInventory !== null) {
@@ -10151,14 +10100,6 @@ async function listFilesChangedOnBranch(reader, atBase, tip) {
             return [];
         throw error;
     }
-}
-async function findNewerCommits(repository, head, base, settings) {
-    const tips = (await repository.branchTips(settings.branch)).filter((tip) => tip !== head);
-    const isFromFleetBranch = repository.isRemote && settings.ref === null && base.kind === 'record';
-    if (isFromFleetBranch)
-        return tips;
-    const ancestry = await Promise.all(tips.map((tip) => repository.isAncestor(head, tip)));
-    return tips.filter((_, index) => ancestry[index] === 'yes');
 }
 async function listUncommittedFiles(repository, reader, head, settings) {
     if (!repository.hasWorkTree)
@@ -10193,11 +10134,66 @@ function listEditedFiles(base, head) {
 
 // EXTERNAL MODULE: ./lib/loading/secrets/sops.js
 var secrets_sops = __webpack_require__(36591);
+;// CONCATENATED MODULE: ./lib/loading/select-commits.js
+
+
+
+async function selectCommits(repository, event, settings) {
+    const { files: requested, ignoredInventory } = await listHeadFiles(repository, event.head, settings);
+    const base = await resolveBase(repository, event.base, requested.commit, settings.branch);
+    const files = base.pullRequest?.testMerge ? await repository.files(base.pullRequest.testMerge) : requested;
+    const isFromFleetBranch = settings.ref === null && !event.isOnOtherBranch && event.base.kind === 'record';
+    const newerCommits = async () => {
+        const tips = (await repository.branchTips(settings.branch)).filter((tip) => tip !== files.commit);
+        if (repository.isRemote && isFromFleetBranch)
+            return tips;
+        const ancestry = await Promise.all(tips.map((tip) => repository.isAncestor(files.commit, tip)));
+        return tips.filter((_, index) => ancestry[index] === 'yes');
+    };
+    return { requested, files, ignoredInventory, base, newerCommits };
+}
+async function listHeadFiles(repository, head, settings) {
+    if (head === null && repository.hasWorkTree)
+        return readWorkTree(repository, settings);
+    const inputToBlame = settings.ref === null && settings.branch !== null ? 'branch' : 'ref';
+    const commit = await repository.resolve(head ?? (0,refs/* fleetBranchRef */.uI)(settings.branch), inputToBlame);
+    return { files: await repository.files(commit), ignoredInventory: null };
+}
+async function resolveBase(repository, base, head, fleetBranch) {
+    const found = (commit) => ({ commit, unreadable: null });
+    switch (base.kind) {
+        case 'ref':
+            return found(await repository.resolve(base.ref, 'base-ref'));
+        case 'fork': {
+            const tip = fleetBranch === null ? await repository.defaultBranch() : await repository.resolve(fleetBranch, 'branch');
+            if (tip === null)
+                return found(head);
+            return found((await repository.mergeBase(tip, head)) ?? head);
+        }
+        case 'pull-request': {
+            const { tip, ...selected } = await selectPullRequestCommits(repository, base, head);
+            const pullRequest = { branch: base.branch, tip, testMerge: selected.head === head ? null : selected.head };
+            if (selected.base !== null)
+                return { ...found(selected.base), pullRequest };
+            await repository.files(tip);
+            const why = `The merge base of the pull request with ${base.branch} cannot be found.`;
+            return { commit: null, unreadable: why };
+        }
+        case 'record': {
+            const { before } = base;
+            const isAncestor = before !== null && (await repository.isAncestor(before, head)) === 'yes';
+            return found(isAncestor ? before : null);
+        }
+    }
+}
+
+// EXTERNAL MODULE: ./lib/messages/workflow-form.js
+var workflow_form = __webpack_require__(40906);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/github/reviewed-plan.js + 1 modules
 var reviewed_plan = __webpack_require__(82003);
-;// CONCATENATED MODULE: ./lib/commands/shared/commit-rules.js
+;// CONCATENATED MODULE: ./lib/commands/commit-checks/workflow-commit.js
 
 
 const OUTSIDE_WORKFLOW = (0,reviewed_plan/* unreviewed */.tj)('Only a workflow of the fleet repository can look up the reviewed plan.');
@@ -10214,9 +10210,11 @@ function chooseCommitRules(settings, event, io, { head }) {
     return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
 }
 
-// EXTERNAL MODULE: ./lib/commands/shared/io.js
-var shared_io = __webpack_require__(37436);
-;// CONCATENATED MODULE: ./lib/commands/shared/context.js
+// EXTERNAL MODULE: ./lib/commands/invocation/io.js
+var invocation_io = __webpack_require__(65749);
+;// CONCATENATED MODULE: ./lib/commands/invocation/context.js
+
+
 
 
 
@@ -10230,10 +10228,11 @@ async function createContext(settings, event, io, repository) {
     const sops = (0,secrets_sops/* createSops */.s)({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
     const isOnFleetBranch = event.checkCommit !== null && event.isOwnRepository && (0,command_properties/* changesHosts */.HL)(event.mode);
     const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
-    const isManual = io.env.GITHUB_EVENT_NAME === 'workflow_dispatch' && event.isOwnRepository;
-    const testsBranch = isManual && branch !== null && (0,refs/* branchName */.at)(io.env.GITHUB_REF ?? branch) !== (0,refs/* branchName */.at)(branch);
-    const ref = settings.ref ?? (testsBranch ? event.head : null);
-    const fleets = await readFleets(repository, event.head, event.base, { ...settings, branch, ref }, io.mask, sops, (0,shared_io/* audienceOf */.O)(io));
+    const commits = await selectCommits(repository, event, { ...settings, branch });
+    const plansMerge = commits.base.pullRequest !== undefined || 'isMergeQueue' in event.base;
+    if (plansMerge && (await (0,merge_effect/* findMergeEffect */.p)(commits.files, settings.inventory)) === 'none')
+        (0,workflow_form/* markAsOnlyPlanning */.nE)();
+    const fleets = await readFleets(repository, commits, settings, io.mask, sops, (0,invocation_io/* audienceOf */.O)(io));
     const inputs = createInputs(settings, event, io, fleets);
     const intent = createIntent(settings, { mode: event.mode, head: fleets.head.commit, repository: repository.name }, io);
     const commitRules = chooseCommitRules(settings, event, io, fleets);
@@ -10303,7 +10302,7 @@ function findCommonBase(clusters) {
 
 /***/ }),
 
-/***/ 48589:
+/***/ 96272:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -10319,8 +10318,6 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var git_repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 123 modules
-var clients = __webpack_require__(2899);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -10399,7 +10396,7 @@ const RUN_POLICIES = {
 
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
-;// CONCATENATED MODULE: ./lib/commands/shared/commit-checks.js
+;// CONCATENATED MODULE: ./lib/commands/commit-checks/local-commit.js
 
 
 
@@ -10467,6 +10464,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
+// EXTERNAL MODULE: ./lib/commands/execution/clients.js + 123 modules
+var clients = __webpack_require__(88856);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var operations_remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
@@ -12262,7 +12261,7 @@ async function recordPendingWork(run, pending) {
     const { view, lock, observer, outcome, options } = run;
     const facts = view.facts();
     const keepsPendingWork = facts.isAdopted && view.policy.recordsPendingWork;
-    if (!lock.isHeld || !keepsPendingWork || (0,last_applied_record/* isSameWork */.c)(pending, (0,deferred_work/* storedWork */.RD)(facts)))
+    if (!lock.isHeld || !keepsPendingWork || (0,last_applied_record/* isSameWork */.cq)(pending, (0,deferred_work/* storedWork */.RD)(facts)))
         return true;
     const held = await lock.verifyOrAbort(undefined, { trustsRenewal: true });
     if (!held.ok)
@@ -12285,7 +12284,7 @@ async function recordCommit(run) {
         return;
     }
     const pending = (0,pending_work/* workAfterSuccess */.D$)(facts, view.assessment.input.baseCommit);
-    const hasThisCommit = members.record?.commit === state.intent.head && (0,last_applied_record/* isSameWork */.c)(pending, (0,deferred_work/* storedWork */.RD)(facts));
+    const hasThisCommit = members.record?.commit === state.intent.head && (0,last_applied_record/* isSameWork */.cq)(pending, (0,deferred_work/* storedWork */.RD)(facts));
     const isUpToDate = isEnabled ? hasThisCommit : members.record === null;
     if (isUpToDate)
         return;
@@ -12788,9 +12787,9 @@ async function finish(run, formerAgents) {
 
 // EXTERNAL MODULE: ./lib/report/step-descriptions.js
 var step_descriptions = __webpack_require__(59688);
-// EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
-var shared_context = __webpack_require__(20354);
-;// CONCATENATED MODULE: ./lib/commands/shared/confirmation.js
+// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 16 modules
+var invocation_context = __webpack_require__(84138);
+;// CONCATENATED MODULE: ./lib/commands/confirmation/confirm-plans.js
 
 
 
@@ -12829,7 +12828,7 @@ async function confirmPlans(context, assessments, plans, shown = plans) {
     const forget = forgotten.length === 0 ? '' : `, and forget ${(0,lists/* formatList */.ki)(forgotten, forgotten.length)}`;
     const action = hasSteps ? `Apply this plan for ${source}${forget}?` : `Record ${source} as applied${forget}?`;
     const question = warning === null ? action : `Warning: ${warning} ${action}`;
-    if (await confirm((0,shared_context/* createPreview */.Pw)(context, shown), question, signal))
+    if (await confirm((0,invocation_context/* createPreview */.Pw)(context, shown), question, signal))
         return true;
     const followsApply = context.intent.maintenance?.followsApply;
     throw new errors/* UserError */.yo(`The plan was not confirmed. ${followsApply ? 'No node was upgraded' : 'Nothing was changed'}.`);
@@ -12843,7 +12842,7 @@ function hasNothingToRecord(assessment) {
         return true;
     if ((0,run_kind/* rejoinTarget */.zt)(intent) !== null && !(0,next_steps/* isConverged */.M)(facts.state))
         return true;
-    return intent.relation === 'same' && (0,last_applied_record/* isSameWork */.c)((0,deferred_work/* storedWork */.RD)(facts), (0,pending_work/* workAfterSuccess */.D$)(facts, input.baseCommit));
+    return intent.relation === 'same' && (0,last_applied_record/* isSameWork */.cq)((0,deferred_work/* storedWork */.RD)(facts), (0,pending_work/* workAfterSuccess */.D$)(facts, input.baseCommit));
 }
 const IMPACT = { harmless: 0, interrupts: 1, changesRole: 2 };
 function rateImpact(step) {
@@ -12876,7 +12875,7 @@ function limitToConfirmed(confirmed, options = { hasStarted: false }) {
 
 // EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
 var unfinished_run = __webpack_require__(91268);
-;// CONCATENATED MODULE: ./lib/commands/shared/failures.js
+;// CONCATENATED MODULE: ./lib/commands/execution/failures.js
 
 
 
@@ -12935,7 +12934,7 @@ function toFailure(failure, advice) {
     };
 }
 
-;// CONCATENATED MODULE: ./lib/commands/shared/reconcile-fleet.js
+;// CONCATENATED MODULE: ./lib/commands/execution/reconcile-fleet.js
 
 
 
@@ -13057,7 +13056,7 @@ function buildReport(run) {
         const failure = { ...toFailure(each, options.advice ?? adviseRetry(repeat)), cluster: each.cluster };
         return options.advice === undefined ? failure : { ...failure, isFinal: true };
     });
-    return { ...(0,shared_context/* createReport */.LU)(context, presentPlans(run)), failures: reported, repeat };
+    return { ...(0,invocation_context/* createReport */.LU)(context, presentPlans(run)), failures: reported, repeat };
 }
 
 // EXTERNAL MODULE: ./lib/plan/apply-and-upgrade.js + 1 modules
@@ -13066,7 +13065,7 @@ var apply_and_upgrade = __webpack_require__(38205);
 var join_plans = __webpack_require__(35549);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
-;// CONCATENATED MODULE: ./lib/commands/shared/upgrade-after-apply.js
+;// CONCATENATED MODULE: ./lib/commands/maintenance/upgrade-after-apply.js
 
 
 
@@ -13169,7 +13168,7 @@ async function apply(context) {
 
 // EXTERNAL MODULE: ./lib/messages/problem.js
 var messages_problem = __webpack_require__(14215);
-;// CONCATENATED MODULE: ./lib/commands/shared/select-clusters.js
+;// CONCATENATED MODULE: ./lib/commands/invocation/select-clusters.js
 
 
 
@@ -13444,7 +13443,7 @@ function explainUnmeasurable(observation) {
 
 // EXTERNAL MODULE: ./lib/report/sections/fitness.js
 var sections_fitness = __webpack_require__(52467);
-;// CONCATENATED MODULE: ./lib/commands/shared/measure-and-plan.js
+;// CONCATENATED MODULE: ./lib/commands/execution/measure-and-plan.js
 
 
 
@@ -13457,7 +13456,7 @@ async function measureAndPlan(context, access, assessments, planCluster) {
         plans.push((0,sections_fitness/* withFitnessWarnings */.Sp)(plan, ratings));
         fitness.set(assessment.input.desired.cluster.name, (0,sections_fitness/* selectRatings */.hY)(plan, ratings, context.settings.measure));
     }
-    return { ...(0,shared_context/* createReport */.LU)(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };
+    return { ...(0,invocation_context/* createReport */.LU)(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };
 }
 
 ;// CONCATENATED MODULE: ./lib/commands/drift.js
@@ -13578,8 +13577,8 @@ function at(source) {
     return ` (${source.file}${source.line === null ? '' : `:${source.line}`})`;
 }
 
-// EXTERNAL MODULE: ./lib/commands/shared/plan-merge.js + 2 modules
-var plan_merge = __webpack_require__(7980);
+// EXTERNAL MODULE: ./lib/commands/merge-prediction/plan-merge.js + 2 modules
+var plan_merge = __webpack_require__(93071);
 ;// CONCATENATED MODULE: ./lib/commands/explain.js
 
 
@@ -13773,7 +13772,7 @@ async function executeInOrder({ facts, plan }, lock, outcome, options) {
     return currentPlan();
 }
 
-;// CONCATENATED MODULE: ./lib/commands/shared/confirm-destructive.js
+;// CONCATENATED MODULE: ./lib/commands/confirmation/confirm-destructive.js
 
 
 function requireManagedAndNamed({ settings: { host, confirm } }, { desired }) {
@@ -13819,19 +13818,19 @@ async function purgeKeys(context) {
             host,
             signal: io.signal,
             assess: (clients) => access.assess(input, clients),
-            progress: (plan) => io.progress((0,shared_context/* createReport */.LU)(context, [plan])),
+            progress: (plan) => io.progress((0,invocation_context/* createReport */.LU)(context, [plan])),
         };
         const purge = await io.during(`Observing ${name}`, () => assessPurge(options));
-        const preview = (0,shared_context/* createPreview */.Pw)(context, [purge.plan]);
+        const preview = (0,invocation_context/* createPreview */.Pw)(context, [purge.plan]);
         if (settings.dryRun || purge.plan.steps.length === 0 || io.signal.aborted)
             return { ...preview, cancelled: io.signal.aborted };
         const question = `Delete these files on ${host}?`;
         const isConfirmed = settings.confirm !== null || (await askForName(io, preview, question, name));
         if (!isConfirmed)
-            return (0,shared_context/* createPreview */.Pw)(context, [refuseAsUnconfirmed(purge.plan)]);
+            return (0,invocation_context/* createPreview */.Pw)(context, [refuseAsUnconfirmed(purge.plan)]);
         const { plan, failures } = await io.during('Checking the cluster', () => executePurge(purge, options));
         return {
-            ...(0,shared_context/* createReport */.LU)(context, [plan]),
+            ...(0,invocation_context/* createReport */.LU)(context, [plan]),
             failures: failures.map((failure) => toFailure(failure, adviseRetry(describeRepeat(context)))),
             repeat: describeRepeat(context),
             isFinished: true,
@@ -14030,14 +14029,14 @@ async function recover_recover(context) {
             if (plan === null)
                 io.wait?.(waitsFor, waitLimit);
             else
-                io.progress({ ...(0,shared_context/* createReport */.LU)(context, [plan]), waitsFor, waitLimit });
+                io.progress({ ...(0,invocation_context/* createReport */.LU)(context, [plan]), waitsFor, waitLimit });
         };
         const clients = (0,leaderless/* skipLeaderless */.q)(access.clients(showWait));
         const observe = async (input, options) => assessRecovery(await access.assess(input, clients), options, clients);
         let assessment = await io.during(`Observing ${name}`, () => observe(declared, createRecoveryOptions(settings)));
         const { request } = assessment;
         plan = (0,assess/* planAssessed */.nZ)(assessment);
-        const preview = (0,shared_context/* createPreview */.Pw)(context, [plan]);
+        const preview = (0,invocation_context/* createPreview */.Pw)(context, [plan]);
         if (settings.dryRun || plan.steps.length === 0 || io.signal.aborted)
             return { ...preview, cancelled: io.signal.aborted };
         if (settings.confirm === null) {
@@ -14046,7 +14045,7 @@ async function recover_recover(context) {
             const question = `${warning} ${settings.abandon ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
             const isConfirmed = await askForName(io, preview, question, name);
             if (!isConfirmed)
-                return (0,shared_context/* createPreview */.Pw)(context, [refuseAsUnconfirmed(plan)]);
+                return (0,invocation_context/* createPreview */.Pw)(context, [refuseAsUnconfirmed(plan)]);
             assessment = await io.during(`Observing ${name}`, () => observe(declared, request));
         }
         else {
@@ -14059,14 +14058,14 @@ async function recover_recover(context) {
             retryTimeoutSeconds: settings.stepTimeout,
             progress(current) {
                 plan = current;
-                io.progress((0,shared_context/* createReport */.LU)(context, [plan]));
+                io.progress((0,invocation_context/* createReport */.LU)(context, [plan]));
             },
         }));
         const failures = result.failures.map((failure) => describeFailure(failure, assessment));
         const hasFinished = !io.signal.aborted && failures.length === 0 && result.plan.refusals.length === 0;
         if (hasFinished && !settings.abandon)
             failures.push(...(await verifyVoters(context, clients, declared, result.plan)));
-        return { ...(0,shared_context/* createReport */.LU)(context, [result.plan]), failures, isFinished: true, cancelled: io.signal.aborted };
+        return { ...(0,invocation_context/* createReport */.LU)(context, [result.plan]), failures, isFinished: true, cancelled: io.signal.aborted };
     });
 }
 function recover_selectCluster(context) {
@@ -14229,7 +14228,7 @@ var external_node_util_ = __webpack_require__(57975);
 var assets = __webpack_require__(90122);
 // EXTERNAL MODULE: ./lib/hosts/remote/redact-secrets.js
 var redact_secrets = __webpack_require__(13473);
-;// CONCATENATED MODULE: ./lib/commands/shared/restart-operator-command.js
+;// CONCATENATED MODULE: ./lib/commands/maintenance/restart-operator-command.js
 
 
 
@@ -14249,7 +14248,7 @@ async function runOperatorCommand(command, directory, request, io) {
     const interrupted = (0,step_result/* failed */.g)('The command was stopped, because the run was cancelled or lost the cluster lock.');
     if (signal.aborted)
         return interrupted;
-    const child = (0,external_node_child_process_.spawn)('/bin/sh', ['-c', (0,assets/* asset */.L)('commands/shared/restart-operator-command.sh'), 'sh', command], {
+    const child = (0,external_node_child_process_.spawn)('/bin/sh', ['-c', (0,assets/* asset */.LY)('commands/maintenance/restart-operator-command.sh'), 'sh', command], {
         cwd: directory,
         detached: true,
         stdio: ['ignore', 'pipe', 'ignore', 'pipe'],
@@ -14300,7 +14299,7 @@ function buildEnvironment({ host, version }, { env, vaultPasswordFile }) {
     };
 }
 
-;// CONCATENATED MODULE: ./lib/commands/shared/restart-and-upgrade.js
+;// CONCATENATED MODULE: ./lib/commands/maintenance/restart-and-upgrade.js
 
 
 
@@ -14463,9 +14462,9 @@ async function upgrade_upgrade(request) {
     });
 }
 
-// EXTERNAL MODULE: ./lib/commands/shared/confidential-output.js
-var confidential_output = __webpack_require__(47142);
-;// CONCATENATED MODULE: ./lib/commands/shared/dispatch.js
+// EXTERNAL MODULE: ./lib/commands/invocation/confidential-output.js
+var confidential_output = __webpack_require__(1);
+;// CONCATENATED MODULE: ./lib/commands/invocation/dispatch.js
 
 
 
@@ -14498,7 +14497,7 @@ const HANDLERS = {
     explain: explain,
 };
 function run(settings, event, io) {
-    return withRepository(settings, io, async (repository) => (0,confidential_output/* withConfidentialOutput */.G)(await (0,shared_context/* createContext */.q6)(settings, event, io, repository), HANDLERS[event.mode]));
+    return withRepository(settings, io, async (repository) => (0,confidential_output/* withConfidentialOutput */.G)(await (0,invocation_context/* createContext */.q6)(settings, event, io, repository), HANDLERS[event.mode]));
 }
 async function withRepository(settings, io, work) {
     const repository = (0,git_repository/* openRepository */.h_)({
@@ -14525,7 +14524,7 @@ async function withRepository(settings, io, work) {
 
 /***/ }),
 
-/***/ 69097:
+/***/ 48750:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -14554,15 +14553,21 @@ var option_names = __webpack_require__(96278);
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/settings/deprecated-inputs.js
 var deprecated_inputs = __webpack_require__(72488);
+// EXTERNAL MODULE: ./lib/settings/secret-inputs.js
+var secret_inputs = __webpack_require__(91227);
 // EXTERNAL MODULE: ./lib/settings/settings.js + 1 modules
 var settings_settings = __webpack_require__(96955);
-// EXTERNAL MODULE: ./lib/commands/shared/dispatch.js + 63 modules
-var dispatch = __webpack_require__(48589);
+// EXTERNAL MODULE: ./lib/commands/progress/progress.js + 1 modules
+var progress_progress = __webpack_require__(31450);
+// EXTERNAL MODULE: ./lib/commands/progress/progress-log.js
+var progress_log = __webpack_require__(16530);
+// EXTERNAL MODULE: ./lib/commands/invocation/dispatch.js + 63 modules
+var dispatch = __webpack_require__(96272);
 // EXTERNAL MODULE: ./lib/git/refs.js
 var refs = __webpack_require__(78816);
 // EXTERNAL MODULE: ./lib/report/verdict.js
 var verdict = __webpack_require__(60975);
-;// CONCATENATED MODULE: ./lib/commands/shared/follow-drift.js
+;// CONCATENATED MODULE: ./lib/commands/invocation/follow-drift.js
 
 
 
@@ -14601,13 +14606,10 @@ async function checkSilently(clusterGroups, settings, event, io) {
     return report.cancelled ? null : report;
 }
 
-// EXTERNAL MODULE: ./lib/commands/shared/io.js
-var io = __webpack_require__(37436);
-// EXTERNAL MODULE: ./lib/commands/shared/progress.js + 1 modules
-var shared_progress = __webpack_require__(26716);
-// EXTERNAL MODULE: ./lib/commands/shared/progress-log.js
-var progress_log = __webpack_require__(89212);
-;// CONCATENATED MODULE: ./lib/commands/shared/invoke.js
+// EXTERNAL MODULE: ./lib/commands/invocation/io.js
+var io = __webpack_require__(65749);
+;// CONCATENATED MODULE: ./lib/commands/invocation/invoke.js
+
 
 
 
@@ -14626,12 +14628,12 @@ var progress_log = __webpack_require__(89212);
 
 async function invoke(frontEnd) {
     const { readInput, onSecretFiles = () => { }, onCheckRun, operator, finish, terminal } = frontEnd;
-    for (const secret of (0,settings_settings/* listSecretInputs */.Q1)(readInput))
+    for (const secret of (0,secret_inputs/* listSecretInputs */.Q)(readInput))
         (0,github_logger/* maskSecret */.$l)(secret);
     const logger = (0,github_logger/* processLogger */.k0)();
     const signal = handleInterrupts(logger);
     let workflow = null;
-    const github = process.env.GITHUB_EVENT_NAME ? await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(239), __webpack_require__.e(66)]).then(__webpack_require__.bind(__webpack_require__, 16066)) : null;
+    const github = process.env.GITHUB_EVENT_NAME ? await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(239), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 90722)) : null;
     const payload = github?.readPayload() ?? {};
     const pullRequest = payload.pull_request?.number;
     const destinations = () => ({
@@ -14643,7 +14645,7 @@ async function invoke(frontEnd) {
         docs: (0,manual/* messagesUrl */._j)(),
     });
     try {
-        const settings = (0,settings_settings/* readSettings */.sb)(readInput);
+        const settings = (0,settings_settings/* readSettings */.s)(readInput);
         (0,option_names/* setIgnoredChecks */.WN)(settings.ignorePreflight);
         for (const notice of (0,deprecated_inputs/* deprecationNotices */.AS)(readInput, (0,github_logger/* isOnRunner */.qf)()))
             logger.warning(notice);
@@ -14657,7 +14659,7 @@ async function invoke(frontEnd) {
         if ((0,command_properties/* changesHosts */.HL)(event.mode) && !settings.dryRun) {
             await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
         }
-        const progress = new shared_progress/* Progress */.k(terminal?.progress ?? (0,progress_log/* createStepLog */.d)(logger, process.stderr.columns), settings);
+        const progress = new progress_progress/* Progress */.k(terminal?.progress ?? (0,progress_log/* createStepLog */.d)(logger, process.stderr.columns), settings);
         const recordsState = checkRun !== null && event.contactsHosts && event.isOwnRepository && pullRequest === undefined;
         const states = new Map();
         const io = {
@@ -14722,7 +14724,7 @@ function describeError(error, logger) {
 
 /***/ }),
 
-/***/ 37436:
+/***/ 65749:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -14737,7 +14739,7 @@ function audienceOf({ isInteractive, env }) {
 
 /***/ }),
 
-/***/ 7980:
+/***/ 93071:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -14751,8 +14753,8 @@ __webpack_require__.d(__webpack_exports__, {
 var merge_effect = __webpack_require__(47260);
 // EXTERNAL MODULE: ./lib/github/reviewed-plan.js + 1 modules
 var reviewed_plan = __webpack_require__(82003);
-// EXTERNAL MODULE: ./lib/loading/fleet-reader.js + 1 modules
-var fleet_reader = __webpack_require__(14548);
+// EXTERNAL MODULE: ./lib/loading/fleet-reader.js + 2 modules
+var fleet_reader = __webpack_require__(70265);
 // EXTERNAL MODULE: ./lib/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(38205);
 // EXTERNAL MODULE: ./lib/fleet/k3s-version.js
@@ -14769,7 +14771,8 @@ var lists = __webpack_require__(80314);
 
 
 
-function findBasis(merge, own, intent, isOutdated) {
+function findBasis(merge, own, intent, history) {
+    const { isOutdated = false, isAtWork = false, isBaseValid } = history;
     const { recorded, ...edit } = own.input;
     const { cluster, impact, parts, refusals, preflight } = merge.plan;
     const planned = new Set([...impact.restarted, ...impact.started]);
@@ -14781,19 +14784,19 @@ function findBasis(merge, own, intent, isOutdated) {
     };
     const mayRestart = (0,lists/* namesOf */.eZ)(cluster.hosts).filter((name) => cluster.isEnabled && !planned.has(name) && isInDoubt(name));
     if (recorded === undefined)
-        return { mayRestart };
+        return { mayRestart, isAtWork };
     const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
     const isRefused = refusals.length > 0 && own.plan.refusals.length > 0 && (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length === 0;
-    return {
-        mayRestart,
+    const record = {
         takenAt: recorded.takenAt,
         isOutdated,
-        awaitsRemoval: recorded.awaitsRemoval,
+        awaitsRemoval: recorded.awaitsRemoval === true,
         isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
         isRefused,
         awaited: refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [],
-        mayBeRepair: !(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded),
+        mayBeRepair: !isBaseValid || (!(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded)),
     };
+    return { mayRestart, isAtWork, record };
 }
 function listFaultyHosts(record) {
     return [...(0,state_record/* listMarked */.X)(record, 'unreachable'), ...(0,state_record/* listMarked */.X)(record, 'blocked')];
@@ -14831,6 +14834,10 @@ var goals = __webpack_require__(76250);
 var base_commit = __webpack_require__(32894);
 // EXTERNAL MODULE: ./lib/reconcile/assess/origin.js
 var origin = __webpack_require__(81693);
+// EXTERNAL MODULE: ./lib/state/memoize.js
+var memoize = __webpack_require__(88545);
+// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 16 modules
+var invocation_context = __webpack_require__(84138);
 // EXTERNAL MODULE: ./lib/github/earlier-runs.js
 var earlier_runs = __webpack_require__(42398);
 // EXTERNAL MODULE: ./lib/github/state-record.js
@@ -14839,7 +14846,7 @@ var github_state_record = __webpack_require__(90022);
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/plan/inputs/plan-inputs.js + 2 modules
 var plan_inputs = __webpack_require__(32009);
-;// CONCATENATED MODULE: ./lib/commands/shared/applied-commit.js
+;// CONCATENATED MODULE: ./lib/commands/merge-prediction/applied-commit.js
 
 
 
@@ -14866,13 +14873,16 @@ async function findLastApplies(context, desired, tip) {
     const oldest = unfinished.at(-1);
     const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
     const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
-    const unrecorded = [...runsOf.values()].flat().filter(({ mode, records, conclusion, time }) => {
-        const contactsHosts = (0,command_properties/* changesHosts */.HL)(mode) || records !== null;
-        return contactsHosts && conclusion !== 'success' && time > (recorded?.takenAt ?? 0);
-    });
+    const unrecorded = listUnrecordedRuns([...runsOf.values()].flat(), recorded);
     const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
     const isOutdated = recorded !== undefined && unrecorded.length > 0;
     return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
+}
+function listUnrecordedRuns(runs, recorded) {
+    return runs.filter(({ mode, records, conclusion, time }) => {
+        const contactsHosts = (0,command_properties/* changesHosts */.HL)(mode) || records !== null;
+        return contactsHosts && conclusion !== 'success' && time > (recorded?.takenAt ?? 0);
+    });
 }
 async function searchRuns(context, listEarlierRuns, desired, commits) {
     const { fleets } = context;
@@ -14887,8 +14897,7 @@ async function searchRuns(context, listEarlierRuns, desired, commits) {
         search.recorded = recorded;
         const outcome = (0,earlier_runs/* inferOutcome */.NS)(runs);
         if (recorded?.applied) {
-            if (commit === recorded.applied ||
-                (await isConclusive(context, recorded.applied, recorded, commits[0] ?? commit)))
+            if (commit === recorded.applied || (await isConclusive(context, recorded, commits[0] ?? commit)))
                 break;
         }
         else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
@@ -14912,9 +14921,10 @@ function findNewestRecord(runs, { cluster, base, hosts }, newest) {
     }
     return newest;
 }
-async function isConclusive({ fleets, repository }, applied, record, tip) {
+async function isConclusive({ fleets, repository }, record, tip) {
+    const { applied } = record;
     const mayBeAtWork = (0,state_record/* listMarked */.X)(record, 'active').length + (0,state_record/* listMarked */.X)(record, 'cordoned').length > 0;
-    if (mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes')
+    if (!applied || mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes')
         return false;
     return (await fleets.changedFilesAt(applied, tip)).length === 0;
 }
@@ -14939,9 +14949,8 @@ async function findLastValid({ repository, fleets }, cluster, tip) {
     return tip;
 }
 
-// EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
-var shared_context = __webpack_require__(20354);
-;// CONCATENATED MODULE: ./lib/commands/shared/plan-merge.js
+;// CONCATENATED MODULE: ./lib/commands/merge-prediction/plan-merge.js
+
 
 
 
@@ -14961,7 +14970,7 @@ async function planMerge(context) {
         ? await planSinceApplied(context, base)
         : { plans: plansOf(await planFrom(context, () => base)), unapplied: null };
     const skipsBase = plans.some((plan) => plan.base !== null && plan.base !== base);
-    return { ...(0,shared_context/* createReport */.LU)(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
+    return { ...(0,invocation_context/* createReport */.LU)(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
 }
 async function readMerge({ repository, fleets, settings, event, io, }) {
     const target = event.mergeTarget;
@@ -15013,17 +15022,15 @@ async function planFromHistory(context, base, history) {
     const plans = own.map((edit, index) => {
         const other = sinceApplied[index];
         const merge = other?.plan.base && !other.plan.preview ? other : edit;
-        const { isOutdated = false, isAtWork } = history[index] ?? {};
-        const basis = findBasis(merge, edit, context.intent, isOutdated);
-        const mayBeRepair = basis.mayBeRepair || edit.plan.base !== base;
-        return { ...merge.plan, basis: { ...basis, isAtWork, mayBeRepair } };
+        const isBaseValid = edit.plan.base === base;
+        return { ...merge.plan, basis: findBasis(merge, edit, context.intent, { ...history[index], isBaseValid }) };
     });
     if (history.some(({ isUnknown }) => isUnknown))
         return { plans, unapplied: 'unknown' };
     return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };
 }
 async function findUnapplied(context, base, history, own, plans) {
-    const planAt = async (commit) => plansOf(await planFrom(context, () => commit, history));
+    const planAt = (0,memoize/* memoizeByText */.F)(async (commit) => plansOf(await planFrom(context, () => commit, history)));
     const unfinished = [...new Set(history.flatMap((each) => each.unfinished))];
     const candidates = [...own];
     for (const commit of unfinished.slice(0, MAX_COMMITS_READ))
@@ -15067,7 +15074,7 @@ function listWork({ cluster, purpose, refusals }) {
 
 /***/ }),
 
-/***/ 89212:
+/***/ 16530:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -15123,7 +15130,7 @@ function createWaitLog(logger, columns) {
 
 /***/ }),
 
-/***/ 26716:
+/***/ 31450:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -15172,7 +15179,7 @@ function formatMemberCount({ voters }) {
 var step_descriptions = __webpack_require__(59688);
 // EXTERNAL MODULE: ./lib/text/time.js
 var text_time = __webpack_require__(61042);
-;// CONCATENATED MODULE: ./lib/commands/shared/progress.js
+;// CONCATENATED MODULE: ./lib/commands/progress/progress.js
 
 
 
@@ -15323,15 +15330,15 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2899);
-/* harmony import */ var _shared_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20354);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88856);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84138);
 
 
 
 
 function status(context, onAssessed) {
     const { inputs, fleets, io } = context;
-    return (0,_shared_clients_js__WEBPACK_IMPORTED_MODULE_1__/* .withClients */ .B)(context, async (access) => {
+    return (0,_execution_clients_js__WEBPACK_IMPORTED_MODULE_1__/* .withClients */ .B)(context, async (access) => {
         const clients = access.clients();
         const observedAt = new Date(clients.clock()).toISOString();
         const clusters = [];
@@ -15348,7 +15355,7 @@ function status(context, onAssessed) {
         const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
         const { inventory, commit: head } = fleets.head;
         return {
-            ...(0,_shared_context_js__WEBPACK_IMPORTED_MODULE_2__/* .createReport */ .LU)(context, []),
+            ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_2__/* .createReport */ .LU)(context, []),
             isFinished: true,
             status: { version: 1, healthy, observedAt, inventory, head, clusters },
         };
@@ -25742,6 +25749,62 @@ function runFetch(env, logger, gitDir, args, signal) {
 
 /***/ }),
 
+/***/ 9185:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   V: () => (/* binding */ serverUrl),
+/* harmony export */   x: () => (/* binding */ locate)
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
+
+
+
+
+function locate(input, environment) {
+    const workspace = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)(environment.GITHUB_WORKSPACE ?? '');
+    const name = input ?? (environment.GITHUB_REPOSITORY || null);
+    if (name === null) {
+        let root = workspace;
+        while (!(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(root, '.git')) && root !== (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(root))
+            root = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(root);
+        return local(root, workspace);
+    }
+    if (/^\w[\w-]*\/[\w.-]+$/.test(name))
+        return remote(name, `${serverUrl(environment)}/${name}`);
+    if (!/^[^/]+:/.test(name))
+        return local((0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)(workspace, name), name);
+    const url = URL.canParse(name) ? new URL(name) : null;
+    if (url !== null && hasCredentials(url)) {
+        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__/* .UserError */ .yo(`The ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNamed */ .b7)('repository')} has credentials in its URL. Remove them. Use the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('token')} for GitHub, and an SSH key or a git credential helper for other servers.`);
+    }
+    return remote(name, name);
+}
+function hasCredentials({ username, password, protocol }) {
+    return password !== '' || (username !== '' && protocol.startsWith('http'));
+}
+function serverUrl(environment) {
+    return (environment.GITHUB_SERVER_URL || 'https://github.com').replace(/\/+$/, '');
+}
+function remote(name, at) {
+    const advice = `Check the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNamed */ .b7)('repository')} and your read access. GitHub requires a token with "permissions: contents: read". Other servers require an SSH key or a git credential helper`;
+    return { name, isLocal: false, at, advice };
+}
+function local(folder, name) {
+    const dotGit = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(folder, '.git');
+    const at = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(dotGit) ? dotGit : folder;
+    const advice = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(at, 'HEAD'))
+        ? 'Check the ref. If the clone is shallow, run "git fetch --unshallow" or set "fetch-depth: 0" on actions/checkout'
+        : 'Run fleet-role inside the fleet repository';
+    return { name, isLocal: true, at, advice };
+}
+
+
+/***/ }),
+
 /***/ 78816:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -26232,165 +26295,6 @@ function needing(permission) {
 
 /***/ }),
 
-/***/ 56255:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E7: () => (/* binding */ CheckRun),
-/* harmony export */   lH: () => (/* binding */ createCheckRunReader)
-/* harmony export */ });
-/* unused harmony export closeAbandonedCheckRun */
-/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(88545);
-/* harmony import */ var _api_errors_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95291);
-/* harmony import */ var _lost_runs_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73996);
-
-
-
-const ANNOTATIONS_PER_REQUEST = 50;
-const PROGRESS_INTERVAL = 5_000;
-class CheckRun {
-    url = null;
-    appId = null;
-    #github;
-    #target;
-    #logger;
-    #saveState;
-    #id = null;
-    #earlierRuns = [];
-    #creationDenied = false;
-    #shown = '';
-    #latest = null;
-    #timer = null;
-    #sending = Promise.resolve();
-    constructor(github, target, logger, saveState = () => { }) {
-        this.#github = github;
-        this.#target = target;
-        this.#logger = logger;
-        this.#saveState = saveState;
-    }
-    async open(output) {
-        await this.#send({ status: 'in_progress', output: toApiOutput(output) });
-        const { owner, repo } = this.#target;
-        if (this.#id === null)
-            return;
-        this.#saveState({ owner, repo, id: this.#id });
-        this.#earlierRuns = await this.#listMarkedRuns();
-    }
-    async closeLostRuns(marks) {
-        const suspects = this.#earlierRuns.filter(({ mark }) => marks.includes(mark));
-        if (suspects.length === 0)
-            return;
-        const { owner, repo } = this.#target;
-        const output = {
-            title: 'The run was lost, and a later run has finished its work.',
-            summary: `The job ended without a report, as when its runner is lost. See [the later run](${this.url}).`,
-        };
-        for (const { id, summary } of await this.#listMarkedRuns()) {
-            const isSilent = suspects.some((earlier) => earlier.id === id && earlier.summary === summary);
-            if (isSilent)
-                await completeCheckRun(this.#github, { owner, repo, id }, 'cancelled', output, this.#logger);
-        }
-    }
-    #listMarkedRuns() {
-        return (0,_lost_runs_js__WEBPACK_IMPORTED_MODULE_1__/* .listMarkedRuns */ .Lc)(this.#github, { ...this.#target, appId: this.appId }, this.#logger);
-    }
-    progress(render) {
-        if (this.#id === null)
-            return;
-        this.#latest = render;
-        this.#timer ??= setTimeout(() => {
-            this.#timer = null;
-            this.#sending = this.#sending.then(() => this.#sendProgress());
-        }, PROGRESS_INTERVAL);
-    }
-    async #sendProgress() {
-        const output = this.#latest?.();
-        this.#latest = null;
-        const text = JSON.stringify(output);
-        if (output === undefined || text === this.#shown)
-            return;
-        if (await this.#send({ output: toApiOutput(output) }))
-            this.#shown = text;
-    }
-    async close({ output, annotations, conclusion }) {
-        if (this.#timer !== null)
-            clearTimeout(this.#timer);
-        this.#latest = null;
-        const { owner, repo } = this.#target;
-        if (this.#id !== null)
-            this.#saveState({ owner, repo, id: this.#id, outcome: { conclusion, title: output.title } });
-        await this.#sending;
-        let offset = 0;
-        do {
-            const batch = annotations.slice(offset, offset + ANNOTATIONS_PER_REQUEST);
-            const body = { status: 'completed', conclusion, output: toApiOutput(output, batch) };
-            if (!(await this.#send(body)))
-                return;
-            offset += ANNOTATIONS_PER_REQUEST;
-        } while (offset < annotations.length);
-        this.#saveState(null);
-    }
-    async #send(body) {
-        if (this.#creationDenied)
-            return false;
-        const { owner, repo, name, headSha, externalId, detailsUrl } = this.#target;
-        const { checks } = this.#github.rest;
-        try {
-            const { data } = this.#id === null
-                ? await checks.create({
-                    owner,
-                    repo,
-                    name,
-                    head_sha: headSha,
-                    ...(externalId === undefined ? {} : { external_id: externalId }),
-                    ...body,
-                    ...(detailsUrl === null ? {} : { details_url: detailsUrl }),
-                })
-                : await checks.update({ owner, repo, check_run_id: this.#id, ...body });
-            this.#id = data.id;
-            this.url = data.html_url;
-            this.appId = data.app?.id ?? null;
-            return true;
-        }
-        catch (error) {
-            this.#creationDenied = this.#id === null && (0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .isDenied */ .GZ)(error);
-            const problem = this.#id === null ? 'Cannot create the check run' : 'Cannot update the check run';
-            this.#logger.notice(`${problem}. See the job summary for the report. ${(0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .describeApiError */ .gg)(error, 'checks: write')}`);
-            return false;
-        }
-    }
-}
-function createCheckRunReader(github, { owner, repo }) {
-    return (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByText */ .F)((ref) => github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }));
-}
-async function closeAbandonedCheckRun(github, { owner, repo, id, outcome }, logger) {
-    const { conclusion, title } = outcome ?? { conclusion: 'cancelled', title: 'The run was interrupted' };
-    const summary = outcome === undefined
-        ? 'The run ended without a report, and may have left a node cordoned or stopped. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.'
-        : 'The report could not be sent to this check run. See the job summary and log.';
-    await completeCheckRun(github, { owner, repo, id }, conclusion, { title, summary }, logger);
-}
-async function completeCheckRun(github, { owner, repo, id }, conclusion, output, logger) {
-    try {
-        const body = { status: 'completed', conclusion, output: toApiOutput(output) };
-        await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
-    }
-    catch (error) {
-        logger.notice(`Cannot close check run ${id}. ${(0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .describeApiError */ .gg)(error, 'checks: write')}`);
-    }
-}
-function toApiOutput(output, annotations = []) {
-    return {
-        ...output,
-        annotations: annotations.map(({ path, line, level, title, message }) => {
-            return { path, start_line: line, end_line: line, annotation_level: level, title, message };
-        }),
-    };
-}
-
-
-/***/ }),
-
 /***/ 42398:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -26485,12 +26389,14 @@ function readEvent(env, payload, inputs) {
     const contactsHosts = pull === undefined ? (0,_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .needsHosts */ .TB)(_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[mode], inputs.observe) : pullRequestContactsHosts(pull, mode, inputs);
     const head = isOwnRepository ? commit : (0,_git_refs_js__WEBPACK_IMPORTED_MODULE_3__/* .fleetBranchRef */ .uI)(inputs.branch);
     const base = isOwnRepository ? chooseBase(env, payload, mode) : RECORD;
+    const isOtherRef = event !== 'schedule' && fleetRef !== null && ref !== fleetRef;
     return {
         kind: 'run',
         mode,
         contactsHosts,
         trustsInventory: !isPullRequest,
         isOwnRepository,
+        isOnOtherBranch: isOwnRepository && inputs.ref === null && isOtherRef,
         head: inputs.ref ?? head,
         base: inputs.baseRef === null ? base : { kind: 'ref', ref: inputs.baseRef },
         mergeTarget: isOwnRepository ? findMergeTarget(payload, fleetRef) : undefined,
@@ -27247,8 +27153,6 @@ var errors = __webpack_require__(14853);
 var step_properties = __webpack_require__(33378);
 // EXTERNAL MODULE: ./lib/github/api-errors.js
 var api_errors = __webpack_require__(95291);
-// EXTERNAL MODULE: ./lib/github/check-run.js
-var check_run = __webpack_require__(56255);
 // EXTERNAL MODULE: ./lib/github/hashes.js
 var hashes = __webpack_require__(23619);
 // EXTERNAL MODULE: external "node:util"
@@ -27334,7 +27238,6 @@ async function readPullRequest(github, { owner, repo }, number, fields) {
 
 
 
-
 const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w,]*) -->$/;
 function recordPlan({ plan: { inventory, clusters }, unapplied }, pullRequest) {
     const { own = clusters, alternatives = [], awaitsReview = false } = (unapplied !== 'unknown' && unapplied) || {};
@@ -27362,7 +27265,7 @@ function listRoleChanges(plan) {
         .filter(({ host, role }) => role.from !== role.to || repaired.has(host))
         .map(({ host, role }) => [plan.cluster.name, host, role.to ?? 'nobody']);
 }
-async function findReview(github, query, listCheckRuns = (0,check_run/* createCheckRunReader */.lH)(github, query)) {
+async function findReview(github, query, listCheckRuns) {
     const { inventory, appId } = query;
     try {
         const pull = await findMergedPullRequest(github, query);
@@ -27411,11 +27314,13 @@ function unreviewed(reason) {
 /* harmony export */   xo: () => (/* binding */ parseStateRecords)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1473);
-/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(171);
+/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(171);
 /* harmony import */ var _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80524);
 /* harmony import */ var _state_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51077);
-/* harmony import */ var _state_state_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(28220);
-/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23619);
+/* harmony import */ var _state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93448);
+/* harmony import */ var _state_state_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(28220);
+/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(23619);
+
 
 
 
@@ -27423,13 +27328,12 @@ function unreviewed(reason) {
 
 
 const RECORDS = /^<!-- fleet-role state v1 (\[.*\]) -->$/;
-const COMMIT = /^[0-9a-f]{40,64}$/;
 const findBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .createHostBlockerCheck */ .H)('access', 'installation', 'machine', 'node', 'files', 'datastore');
-const idOf = (name) => (0,_hashes_js__WEBPACK_IMPORTED_MODULE_4__/* .shortHash */ .B)(name).slice(0, 10);
+const idOf = (name) => (0,_hashes_js__WEBPACK_IMPORTED_MODULE_5__/* .shortHash */ .B)(name).slice(0, 10);
 function formatStateRecords(states, { plan }) {
     const stored = [...states].flatMap((state) => {
         const facts = new _state_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .Facts */ .A(state);
-        const record = (0,_state_state_record_js__WEBPACK_IMPORTED_MODULE_3__/* .recordState */ .D)(facts, (host) => findBlocker(facts, host) !== null);
+        const record = (0,_state_state_record_js__WEBPACK_IMPORTED_MODULE_4__/* .recordState */ .D)(facts, (host) => findBlocker(facts, host) !== null);
         if (record === null)
             return [];
         const { name } = state.desired.cluster;
@@ -27454,10 +27358,10 @@ function parseStateRecords(text) {
 }
 function isWellFormed({ applied, begun, halted, maintenance, wayBack, nodes }) {
     const ofNodes = nodes.flatMap(({ release, tried, marks }) => [release, tried, ...marks.values()]);
-    return (begun.concat(applied ?? []).every((commit) => typeof commit === 'string' && COMMIT.test(commit)) &&
+    return (begun.concat(applied ?? []).every(_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isCommit */ .WM) &&
         [halted, maintenance?.target, wayBack?.release, ...ofNodes].every((each) => typeof (each ?? '') === 'string') &&
         nodes.every(({ hosts }) => typeof hosts === 'string') &&
-        (maintenance === undefined || _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_5__/* .MAINTENANCE_MODES */ .l.includes(maintenance.mode)) &&
+        (maintenance === undefined || _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_6__/* .MAINTENANCE_MODES */ .l.includes(maintenance.mode)) &&
         !Number.isNaN(new Date(wayBack?.savedAt ?? 0).getTime()));
 }
 function isRecordOf({ cluster }, names) {
@@ -27730,7 +27634,7 @@ const PATHS = {
     REGRADE_LEVEL: _data_directory_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .REGRADE_LEVEL */ .Es,
 };
 function remoteScript(path, constants = {}) {
-    const code = (0,_assets_js__WEBPACK_IMPORTED_MODULE_0__/* .asset */ .L)(path).replace(/^ *#.*\n/gm, '');
+    const code = (0,_assets_js__WEBPACK_IMPORTED_MODULE_0__/* .asset */ .LY)(path).replace(/^ *#.*\n/gm, '');
     const values = { ...PATHS, ...constants };
     const names = new Set(code.match(/(?<=\$\{?)[A-Z]\w*/g));
     names.delete('PWD');
@@ -27996,7 +27900,7 @@ function frameSession(script, seconds, mark) {
     return supervised('session', definitions + readScript('session.sh'), seconds, mark);
 }
 function readScript(name) {
-    return (0,assets/* asset */.L)(`hosts/ssh/${name}`).replace(/^ *#.*\n/gm, '');
+    return (0,assets/* asset */.LY)(`hosts/ssh/${name}`).replace(/^ *#.*\n/gm, '');
 }
 function supervised(mode, script, seconds, mark) {
     return `{
@@ -30698,7 +30602,7 @@ function parseValue(text) {
 
 /***/ }),
 
-/***/ 14548:
+/***/ 70265:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -30739,10 +30643,24 @@ var pins = __webpack_require__(82785);
 var read_fleet = __webpack_require__(72287);
 // EXTERNAL MODULE: ./lib/hosts/remote/redact-secrets.js
 var redact_secrets = __webpack_require__(13473);
-// EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 2 modules
-var confidential = __webpack_require__(86608);
-// EXTERNAL MODULE: ./lib/loading/secrets/public-text.js
-var public_text = __webpack_require__(27081);
+// EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 4 modules
+var confidential = __webpack_require__(7361);
+// EXTERNAL MODULE: ./lib/assets.js
+var assets = __webpack_require__(90122);
+;// CONCATENATED MODULE: ./lib/loading/secrets/runner-masks.js
+
+const SHORTEST_MASKED = 4;
+function secretsToMask({ inventory, files }) {
+    const secrets = [...(inventory?.secrets ?? [])].filter(({ length }) => length >= SHORTEST_MASKED);
+    if (secrets.length === 0)
+        return [];
+    const publicText = (0,assets/* readOwnWords */.qW)() + [...files.entries.keys()].join('\n').toLowerCase();
+    return secrets.filter((secret) => {
+        const words = secret.toLowerCase().split(/\s+/);
+        return inventory?.credentials.has(secret.trim()) || words.some((word) => !publicText.includes(word));
+    });
+}
+
 ;// CONCATENATED MODULE: ./lib/loading/fleet-reader.js
 
 
@@ -30775,7 +30693,7 @@ class FleetReader {
     async read(files, preferredPath, inputs = this.#settings, isEdited) {
         const found = await (0,read_fleet/* readFleet */.p)(files, { ...inputs, sops: this.#sops }, preferredPath, isEdited);
         const reading = { ...found, files };
-        for (const secret of (0,public_text/* secretsToMask */.Fv)(reading))
+        for (const secret of secretsToMask(reading))
             this.#mask(secret);
         for (const credential of reading.inventory?.credentials ?? [])
             (0,redact_secrets/* rememberPassword */.TW)(credential);
@@ -30844,7 +30762,7 @@ function changedFiles(paths, one, other) {
 
 /***/ }),
 
-/***/ 86608:
+/***/ 7361:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -30889,15 +30807,75 @@ function mapStrings(data, replace) {
     return mapValue(data);
 }
 
+;// CONCATENATED MODULE: ./lib/loading/secrets/ordinary-values.js
+const ORDINARY_WORDS = new Set(`true false server agent master worker node host cluster order k3s_role k3s_control_node auto etcd sqlite compose native
+  bridge local stable latest installed started stopped downloaded uninstalled tailscale headscale_hosted
+  headscale_in_cluster root admin user ansible docker default colima fleet github runner rancher kubernetes
+  github-runner github-runner-k3s github-runner-k3s-agent ~/.github-runner /var/lib/rancher/k3s`.split(/\s+/));
+const ORDINARY_FORMS = [
+    /^.{0,3}$/s,
+    /^\d{4,5}$/,
+    /^\d{1,3}(?:\.\d{1,3}){3}$/,
+    /^v\d\.\d+(?:\.\d+)?(?:-rc\d+)?(?:[+-]k3s\d+)?$/,
+];
+function isOrdinary(text) {
+    return ORDINARY_WORDS.has(text.toLowerCase()) || ORDINARY_FORMS.some((form) => form.test(text));
+}
+
 // EXTERNAL MODULE: ./lib/fleet/variables.js
 var variables = __webpack_require__(89441);
 // EXTERNAL MODULE: ./lib/inventory/value.js
 var inventory_value = __webpack_require__(17969);
 // EXTERNAL MODULE: ./lib/text/quoting.js
 var quoting = __webpack_require__(96252);
-// EXTERNAL MODULE: ./lib/loading/secrets/public-text.js
-var public_text = __webpack_require__(27081);
+// EXTERNAL MODULE: ./lib/assets.js
+var assets = __webpack_require__(90122);
+// EXTERNAL MODULE: ./lib/fleet/join-urls.js
+var join_urls = __webpack_require__(88721);
+// EXTERNAL MODULE: ./lib/messages/manual.js
+var manual = __webpack_require__(16812);
+;// CONCATENATED MODULE: ./lib/loading/secrets/public-text.js
+
+
+
+function findPublicTexts(anyValue, values, readings) {
+    const credentials = values.filter(({ isCredential }) => isCredential).map(({ text }) => text.toLowerCase());
+    const holdsCredential = (address) => credentials.some((each) => address.toLowerCase().includes(each));
+    const paths = new Set(readings.flatMap(({ files }) => [...files.entries.keys()]));
+    const texts = [
+        ...readings.flatMap(listShownAddresses).filter((address) => !holdsCredential(address)),
+        ...readings.flatMap(listGroupAndHostNames),
+        ...[...paths].flatMap((path) => cutAfterEachMatch(path, anyValue)),
+        ...(0,assets/* readOwnWords */.qW)().split('\n'),
+        (0,manual/* manualRoot */.V1)(),
+    ];
+    return new Set(texts.map((text) => text.toLowerCase()).filter((text) => text.search(anyValue) >= 0));
+}
+function listShownAddresses({ fleet }) {
+    return fleet.clusters.filter(({ valid }) => valid).flatMap(({ hosts }) => hosts.flatMap(listAddresses));
+}
+function listAddresses({ nodeName, address, connection, tlsSans, joinUrl, serverUrl, etcdLan, }) {
+    const addresses = [nodeName ?? '', address, connection.host, etcdLan?.address ?? '', ...tlsSans].filter(join_urls/* isJoinable */.f5);
+    for (const url of [joinUrl ?? '', serverUrl ?? '']) {
+        const target = (0,join_urls/* parseJoinUrl */.lg)(url);
+        if (target !== null)
+            addresses.push(url, target.host);
+    }
+    return addresses;
+}
+function listGroupAndHostNames({ fleet, inventory }) {
+    const groups = [...fleet.clusters, ...(inventory?.groups.named ?? [])];
+    return [...groups.map(({ name }) => name), ...(inventory?.groups.hosts.keys() ?? [])];
+}
+function cutAfterEachMatch(path, anyValue) {
+    return [...path.matchAll(anyValue)].map((match) => {
+        const nextSlash = path.indexOf('/', match.index + match[0].length);
+        return nextSlash < 0 ? path : path.slice(0, nextSlash);
+    });
+}
+
 ;// CONCATENATED MODULE: ./lib/loading/secrets/placeholders.js
+
 
 
 
@@ -30918,7 +30896,7 @@ function createReplacer(values, readings) {
     for (const value of values)
         for (const spelling of listSpellings(value.text))
             placeholders.set(spelling.toLowerCase(), placeholderOf(value));
-    for (const publicText of (0,public_text/* findPublicTexts */.Tt)(buildPattern(placeholders.keys()), values, readings)) {
+    for (const publicText of findPublicTexts(buildPattern(placeholders.keys()), values, readings)) {
         const placeholder = placeholders.get(publicText);
         placeholders.set(publicText, null);
         if (!placeholder || placeholder === UNUSED_PLACEHOLDER)
@@ -30946,7 +30924,7 @@ function listSpellings(value) {
         (0,quoting/* shellWord */.r7)(text),
     ]);
     const shortened = inDoubleQuotes(written).slice(0, inventory_value/* MAX_SHOWN_LENGTH */._I - 1);
-    return [...whole, shortened].filter((text) => !(0,public_text/* isOrdinary */.P)(text));
+    return [...whole, shortened].filter((text) => !isOrdinary(text));
 }
 function buildPattern(texts) {
     const longestFirst = [...texts].sort((a, b) => b.length - a.length);
@@ -31015,7 +30993,7 @@ function selectValuesToHide(inventories, passwords, audience) {
     const values = [
         ...quotable.map((text) => ({ text, variable: 'value', isCredential: false })),
         ...inventories.flatMap(({ confidential }) => [...confidential.values()]),
-    ].filter(({ text }) => !(0,public_text/* isOrdinary */.P)(text));
+    ].filter(({ text }) => !isOrdinary(text));
     if (audience === 'others')
         return values;
     return values.filter(({ text, isCredential }) => isCredential || credentials.has(text));
@@ -31023,83 +31001,6 @@ function selectValuesToHide(inventories, passwords, audience) {
 function listTokenLikeSecrets({ secrets }) {
     const looksLikeToken = (text) => /^\S{8,}$/.test(text) && /[A-Z\d]|[a-z]{16}/.test(text);
     return [...secrets].map((secret) => secret.trim()).filter(looksLikeToken);
-}
-
-
-/***/ }),
-
-/***/ 27081:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fv: () => (/* binding */ secretsToMask),
-/* harmony export */   P: () => (/* binding */ isOrdinary),
-/* harmony export */   Tt: () => (/* binding */ findPublicTexts)
-/* harmony export */ });
-/* harmony import */ var _assets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90122);
-/* harmony import */ var _fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(88721);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
-
-
-
-const ORDINARY_WORDS = new Set(`true false server agent master worker node host cluster order k3s_role k3s_control_node auto etcd sqlite compose native
-  bridge local stable latest installed started stopped downloaded uninstalled tailscale headscale_hosted
-  headscale_in_cluster root admin user ansible docker default colima fleet github runner rancher kubernetes
-  github-runner github-runner-k3s github-runner-k3s-agent ~/.github-runner /var/lib/rancher/k3s`.split(/\s+/));
-const ORDINARY_FORM = /^(?:.{0,3}|\d{4,5}|\d{1,3}(?:\.\d{1,3}){3}|v\d\.\d+(?:\.\d+)?(?:-rc\d+)?(?:[+-]k3s\d+)?)$/s;
-function isOrdinary(text) {
-    return ORDINARY_WORDS.has(text.toLowerCase()) || ORDINARY_FORM.test(text);
-}
-function findPublicTexts(valuePattern, values, readings) {
-    const texts = [
-        ...listPublicAddresses(values, readings),
-        ...readings.flatMap(listGroupAndHostNames),
-        ...listMatchingPaths(valuePattern, readings),
-        ...ownWords().split('\n'),
-        (0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualRoot */ .V1)(),
-    ];
-    return new Set(texts.map((text) => text.toLowerCase()).filter((text) => text.search(valuePattern) >= 0));
-}
-function listPublicAddresses(values, readings) {
-    const credentials = values.filter(({ isCredential }) => isCredential).map(({ text }) => text.toLowerCase());
-    return readings
-        .flatMap(({ fleet }) => fleet.clusters.filter(({ valid }) => valid))
-        .flatMap(({ hosts }) => hosts.flatMap(addressesOf))
-        .filter((address) => !credentials.some((each) => address.toLowerCase().includes(each)));
-}
-function addressesOf({ nodeName, address, connection, tlsSans, joinUrl, serverUrl, etcdLan }) {
-    const urls = [joinUrl, serverUrl].flatMap((url) => {
-        const target = (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .parseJoinUrl */ .lg)(url ?? '');
-        return url === null || target === null ? [] : [url, target.host];
-    });
-    const names = [nodeName ?? '', address, connection.host, etcdLan?.address ?? '', ...tlsSans];
-    return [...urls, ...names.filter(_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .isJoinable */ .f5)];
-}
-function listGroupAndHostNames({ fleet, inventory }) {
-    const groups = [...fleet.clusters, ...(inventory?.groups.named ?? [])];
-    return [...groups.map(({ name }) => name), ...(inventory?.groups.hosts.keys() ?? [])];
-}
-function listMatchingPaths(valuePattern, readings) {
-    const paths = new Set(readings.flatMap(({ files }) => [...files.entries.keys()]));
-    return [...paths].flatMap((path) => [...path.matchAll(valuePattern)].map((match) => {
-        const nextSlash = path.indexOf('/', match.index + match[0].length);
-        return nextSlash < 0 ? path : path.slice(0, nextSlash);
-    }));
-}
-const SHORTEST_MASKED = 4;
-function secretsToMask({ inventory, files }) {
-    const secrets = [...(inventory?.secrets ?? [])].filter(({ length }) => length >= SHORTEST_MASKED);
-    if (secrets.length === 0)
-        return [];
-    const publicText = ownWords() + [...files.entries.keys()].join('\n').toLowerCase();
-    const isPublic = (secret) => secret
-        .toLowerCase()
-        .split(/\s+/)
-        .every((word) => publicText.includes(word));
-    return secrets.filter((secret) => inventory?.credentials.has(secret.trim()) || !isPublic(secret));
-}
-function ownWords() {
-    return (0,_assets_js__WEBPACK_IMPORTED_MODULE_0__/* .asset */ .L)('loading/own-words.txt');
 }
 
 
@@ -32419,7 +32320,7 @@ function workAfterSuccess(facts, baseCommit) {
         const isUnreached = entry.leaving && observation?.kind === 'unreachable' && !state.intent.forceUnreachable;
         return isUnreached && commit !== null && entry.addressTakenBy === undefined ? [{ host: name, commit }] : [];
     });
-    return { ..._state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_PENDING_WORK */ .M, deferred: deferred.map(({ name }) => name), removed };
+    return { ..._state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_PENDING_WORK */ .MU, deferred: deferred.map(({ name }) => name), removed };
 }
 
 
@@ -47969,7 +47870,7 @@ function repeatsRefusal({ code, hosts }, { refusals }) {
 function isUnchanged(plan) {
     const { situation, warnings, remedies } = selectFindings(plan);
     const hasDriftHeadline = Boolean(plan.drift?.headline);
-    if (!plan.cluster.valid || hasDriftHeadline || plan.basis?.awaitsRemoval)
+    if (!plan.cluster.valid || hasDriftHeadline || plan.basis?.record?.awaitsRemoval)
         return false;
     const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies, plan.basis?.mayRestart ?? []];
     return lists.every((list) => list.length === 0);
@@ -48159,7 +48060,7 @@ function describeHowToApply(report, plan) {
     if (plan.refusals.length > 0)
         return [`The other changes can be applied. ${duration}`];
     const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-    if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.awaited?.length)
+    if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.record?.awaited.length)
         return [duration];
     const added = listHostsToInstall(report, plan);
     if (added.length > 0) {
@@ -48290,7 +48191,7 @@ function describePossibleRestarts(plan) {
         sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
     if (others.length > 0)
         sentences.push(`The apply may restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
-    if (plan.basis?.awaitsRemoval)
+    if (plan.basis?.record?.awaitsRemoval)
         sentences.push('If a removed host has come back, the apply stops k3s there.');
     return sentences;
 }
@@ -48737,7 +48638,7 @@ function describeUnapplied(report) {
 }
 function describeRetry({ own, retried, isBaseValid }) {
     const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S).join(' ');
-    const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.takenAt === undefined);
+    const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.record === undefined);
     const advice = upgrades
         ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
         : [];
@@ -48914,7 +48815,7 @@ function describeSameInventory({ plan: { inventory, head } }, { base }) {
 function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
     if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_4__/* .describePossibleRestarts */ .F5)(plan).length > 0)
         return 'No role changes.';
-    if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.awaited?.length)
+    if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.awaited.length)
         return `Otherwise there is nothing to do: ${why}.`;
     const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
     return `${lead} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(plan.cluster)}`;
@@ -49138,16 +49039,16 @@ function describeRecordedState({ plan: { clusters } }) {
             'The apply of this merge is refused, but the repair may need its edit.',
             'Merge it only if it follows the advice below.',
         ];
-    const waiting = clusters.find(({ basis }) => basis?.awaited?.length);
+    const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
     if (waiting !== undefined) {
-        const hosts = waiting.basis?.awaited ?? [];
+        const hosts = waiting.basis?.record?.awaited ?? [];
         const [is, it] = hosts.length > 1 ? ['are', 'they are'] : ['is', 'it is'];
         return [
             `The apply of this merge is refused while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(hosts)} ${is} unavailable.`,
             `That was so at ${formatRecordTimes([waiting])}, but the plan below assumes that ${it} back. For the fix, and for a new record, ${adviseStatus()}`,
         ];
     }
-    const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
+    const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);
     if (plan === undefined)
         return null;
     return [
@@ -49156,11 +49057,11 @@ function describeRecordedState({ plan: { clusters } }) {
     ];
 }
 function isRefusedRepair({ basis }) {
-    return basis?.isRefused === true && basis.mayBeRepair === true;
+    return basis?.record?.isRefused === true && basis.record.mayBeRepair;
 }
 function describeDoubt(plan) {
-    const { isRefused, isOutdated, isAtWork } = plan.basis ?? {};
-    if (isAtWork)
+    const { isRefused, isOutdated } = plan.basis?.record ?? {};
+    if (plan.basis?.isAtWork)
         return ['A run is still at work. If it fails, the apply of this merge may be refused.'];
     if (isOutdated)
         return [
@@ -49173,7 +49074,7 @@ function describeDoubt(plan) {
     ];
 }
 function formatRecordTimes(plans) {
-    const times = plans.flatMap(({ basis }) => (basis?.takenAt === undefined ? [] : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTime */ .fU)(basis.takenAt / 1000)));
+    const times = plans.flatMap(({ basis }) => (basis?.record ? (0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTime */ .fU)(basis.record.takenAt / 1000) : []));
     return times.length === 0 ? null : (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)([...new Set(times)]);
 }
 function adviseStatus() {
@@ -49711,8 +49612,8 @@ function computeClusterResult(report, plan) {
         return 'unchanged';
     if (!cluster.valid)
         return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
-    if (basis?.isRefused)
-        return basis.mayBeRepair || report.isDraft ? 'planned' : 'refused';
+    if (basis?.record?.isRefused)
+        return basis.record.mayBeRepair || report.isDraft ? 'planned' : 'refused';
     if (refusals.length > 0)
         return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
     if (steps.length === 0)
@@ -49728,7 +49629,8 @@ function failsForReview(report) {
     return editsInventory(report) && unapplied !== 'unknown' && unapplied?.awaitsReview === true && unapplied.isBaseValid;
 }
 function failsForHost(report) {
-    return (editsInventory(report) && report.plan.clusters.some(({ basis }) => basis?.awaited?.length && !basis.mayBeRepair));
+    const records = report.plan.clusters.flatMap(({ basis }) => basis?.record ?? []);
+    return editsInventory(report) && records.some(({ awaited, mayBeRepair }) => awaited.length > 0 && !mayBeRepair);
 }
 function editsInventory({ sameInventory, isDraft }) {
     return !sameInventory && !isDraft;
@@ -49742,6 +49644,23 @@ function toleratesInventoryErrors(report, { cluster }) {
 }
 function executesSteps({ plan, dryRun }) {
     return (0,_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .changesHosts */ .HL)(plan.mode) && !dryRun;
+}
+
+
+/***/ }),
+
+/***/ 91227:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Q: () => (/* binding */ listSecretInputs)
+/* harmony export */ });
+function listSecretInputs(read) {
+    const secrets = ['token', 'vault-password', 'become-password', 'ssh-private-key']
+        .map(read)
+        .filter((secret) => secret.trim() !== '');
+    const lines = secrets.flatMap((secret) => secret.split(/\r?\n/)).map((line) => line.trim());
+    return [...new Set([...secrets, ...lines.filter((line) => line.length >= 8 && !line.startsWith('-----'))])];
 }
 
 
@@ -51999,7 +51918,7 @@ function hasLostNode({ members }, { name, node, desiredRole, runningRole }) {
     return wasRemoved && node === null && desiredRole === 'agent' && runningRole === 'agent';
 }
 function storedWork({ members }) {
-    return members.record?.pending ?? _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_PENDING_WORK */ .M;
+    return members.record?.pending ?? _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_PENDING_WORK */ .MU;
 }
 
 
@@ -53081,13 +53000,17 @@ function isNotRunning(fact) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M: () => (/* binding */ NO_PENDING_WORK),
-/* harmony export */   c: () => (/* binding */ isSameWork)
+/* harmony export */   MU: () => (/* binding */ NO_PENDING_WORK),
+/* harmony export */   WM: () => (/* binding */ isCommit),
+/* harmony export */   cq: () => (/* binding */ isSameWork)
 /* harmony export */ });
 const NO_PENDING_WORK = { commits: [], latest: null, unverified: [], deferred: [], removed: [] };
 function isSameWork(one, other) {
     const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
     return JSON.stringify(one, keys) === JSON.stringify(other, keys);
+}
+function isCommit(value) {
+    return typeof value === 'string' && /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(value);
 }
 
 

@@ -1,8 +1,8 @@
-export const id = 613;
-export const ids = [613];
+export const id = 283;
+export const ids = [283];
 export const modules = {
 
-/***/ 76172:
+/***/ 16655:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -439,7 +439,7 @@ function splitLines(text) {
     return result;
 }
 //# sourceMappingURL=create.js.map
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/edit-diff.js
+;// CONCATENATED MODULE: ./lib/inventory-editor/edit-diff.js
 
 function editBlocks({ path, before, after }, mask = (lines) => lines) {
     const old = readSide(before ?? '', mask);
@@ -492,7 +492,7 @@ function listSections(lines) {
 
 /***/ }),
 
-/***/ 48781:
+/***/ 86986:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -506,7 +506,7 @@ function listSections(lines) {
 /* harmony import */ var _inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71170);
 /* harmony import */ var _inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59531);
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14853);
-/* harmony import */ var _unpublished_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(28706);
+/* harmony import */ var _unpublished_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57673);
 
 
 
@@ -572,7 +572,7 @@ async function findIgnoredInventory(checkout, files, named) {
 
 /***/ }),
 
-/***/ 745:
+/***/ 90014:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -624,7 +624,7 @@ function withoutPlainSecrets(lines, own) {
 
 /***/ }),
 
-/***/ 26006:
+/***/ 45697:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -643,21 +643,21 @@ var read_fleet = __webpack_require__(72287);
 var paths = __webpack_require__(15360);
 // EXTERNAL MODULE: ./lib/inventory/search-rounds.js
 var search_rounds = __webpack_require__(71170);
-// EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 2 modules
-var secrets_confidential = __webpack_require__(86608);
+// EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 4 modules
+var secrets_confidential = __webpack_require__(7361);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var messages_errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/messages/manual.js
 var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/messages/problem.js
 var problem = __webpack_require__(14215);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/ignored-files.js
-var ignored_files = __webpack_require__(48781);
+// EXTERNAL MODULE: ./lib/inventory-editor/ignored-files.js
+var ignored_files = __webpack_require__(86986);
 // EXTERNAL MODULE: ./lib/fleet/fleet.js
 var fleet = __webpack_require__(54248);
 // EXTERNAL MODULE: ./lib/fleet/variables.js
 var variables = __webpack_require__(89441);
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/sops-use.js
+;// CONCATENATED MODULE: ./lib/inventory-editor/sops-use.js
 
 
 function sopsUse(local, keyless, plans) {
@@ -676,7 +676,7 @@ function settingsOf(reading) {
     return JSON.stringify((0,fleet/* allHosts */.FD)(reading.fleet).map((host) => [host, host.connection.becomePassword?.()]));
 }
 
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/project.js
+;// CONCATENATED MODULE: ./lib/inventory-editor/project.js
 
 
 
@@ -766,7 +766,7 @@ function topologyOf({ clusters }, withJoinUrls = true) {
 
 /***/ }),
 
-/***/ 28706:
+/***/ 57673:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -778,7 +778,7 @@ function topologyOf({ clusters }, withJoinUrls = true) {
 /* harmony export */ });
 /* harmony import */ var diff__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61318);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80314);
-/* harmony import */ var _plain_secrets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(745);
+/* harmony import */ var _plain_secrets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90014);
 
 
 
@@ -865,7 +865,7 @@ function plainSecretWarnings(checkout, paths) {
 
 /***/ }),
 
-/***/ 44636:
+/***/ 2743:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -876,14 +876,14 @@ function plainSecretWarnings(checkout, paths) {
 /* harmony export */ });
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var _commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48589);
-/* harmony import */ var _commands_shared_io_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(37436);
+/* harmony import */ var _commands_invocation_dispatch_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96272);
+/* harmony import */ var _commands_invocation_io_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(65749);
 /* harmony import */ var _git_location_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9185);
 /* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16067);
 /* harmony import */ var _loading_secrets_sops_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(36591);
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(14853);
-/* harmony import */ var _checkout_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77957);
-/* harmony import */ var _project_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26006);
+/* harmony import */ var _checkout_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(37964);
+/* harmony import */ var _project_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(45697);
 
 
 
@@ -897,14 +897,14 @@ function plainSecretWarnings(checkout, paths) {
 async function withWorkspace(command, settings, operator, logger, work) {
     const checkout = openCheckout(settings, command);
     const io = createQuietIo(operator, logger);
-    return (0,_commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__/* .withRepository */ .B)(settings, io, (repository) => work({ settings, io, checkout, repository }));
+    return (0,_commands_invocation_dispatch_js__WEBPACK_IMPORTED_MODULE_2__/* .withRepository */ .B)(settings, io, (repository) => work({ settings, io, checkout, repository }));
 }
 function inventoryInputs({ settings, io }) {
     return { ...settings, sops: (0,_loading_secrets_sops_js__WEBPACK_IMPORTED_MODULE_5__/* .createSops */ .s)({ env: io.env, temp: io.temp, isTrusted: true }) };
 }
 async function readWorkspaceProject(workspace) {
     const { checkout, repository, io } = workspace;
-    return (0,_project_js__WEBPACK_IMPORTED_MODULE_7__/* .readProject */ .Wh)(checkout, await repository.workTree(), inventoryInputs(workspace), (0,_commands_shared_io_js__WEBPACK_IMPORTED_MODULE_8__/* .audienceOf */ .O)(io));
+    return (0,_project_js__WEBPACK_IMPORTED_MODULE_7__/* .readProject */ .Wh)(checkout, await repository.workTree(), inventoryInputs(workspace), (0,_commands_invocation_io_js__WEBPACK_IMPORTED_MODULE_8__/* .audienceOf */ .O)(io));
 }
 function openCheckout({ repository }, command) {
     const { isLocal, at } = (0,_git_location_js__WEBPACK_IMPORTED_MODULE_3__/* .locate */ .x)(repository, process.env);
@@ -938,7 +938,7 @@ function withWorkTree(repository, files) {
 
 /***/ }),
 
-/***/ 17721:
+/***/ 11551:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -946,7 +946,7 @@ function withWorkTree(repository, files) {
 /* harmony export */   cv: () => (/* binding */ say),
 /* harmony export */   yy: () => (/* binding */ print)
 /* harmony export */ });
-/* harmony import */ var _output_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70769);
+/* harmony import */ var _output_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(4263);
 
 function print(text) {
     process.stdout.write(`${text}\n\n`);

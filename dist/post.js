@@ -1,0 +1,3 @@
+#!/usr/bin/env node
+import { runPost } from './bundle.js';
+await runPost();

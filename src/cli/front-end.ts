@@ -8,11 +8,11 @@ import { commandNamed, needsHosts } from '../operations/command-properties.js';
 import type { Output } from '../terminal/output.js';
 import { readAnsibleConfig } from '../workstation/ansible-config.js';
 import { listRunsWithGh } from '../workstation/check-runs.js';
-import { resolvePaths } from '../workstation/inventory-path.js';
 import type { Options } from '../workstation/options.js';
-import { readPassword } from '../workstation/passwords.js';
 import { absolutePath } from '../workstation/paths.js';
 import { readSshSettings, type SshSettings } from '../workstation/ssh-settings.js';
+import { resolvePaths } from './inventory-path.js';
+import { readPassword } from './passwords.js';
 
 /** Shells cannot export a name such as INPUT_VAULT-PASSWORD, so secrets also have variables of their own. */
 const SECRET_VARIABLES: Options = {

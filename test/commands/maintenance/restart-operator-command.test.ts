@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { readPassword } from '../../../src/cli/passwords.js';
 import { runOperatorCommand } from '../../../src/commands/maintenance/restart-operator-command.js';
 import { failed, OK } from '../../../src/operations/step-result.js';
-import { readPassword } from '../../../src/workstation/passwords.js';
 import { until } from '../../helpers/command.js';
 import { RecordingLogger } from '../../helpers/recording-logger.js';
 

@@ -3,9 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { messageOf, UserError } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import { askPassword } from '../terminal/prompt.js';
-import type { AnsibleConfig } from './ansible-config.js';
-import type { Options } from './options.js';
-import { absolutePath, isFile } from './paths.js';
+import type { AnsibleConfig } from '../workstation/ansible-config.js';
+import type { Options } from '../workstation/options.js';
+import { absolutePath, isFile } from '../workstation/paths.js';
 
 /** `askKey` and `askSection` name the setting in ansible.cfg that makes Ansible prompt for the password. */
 const KINDS = {

@@ -3,8 +3,8 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'nod
 import { locate } from '../git/location.js';
 import { UserError } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
-import type { Options } from './options.js';
-import { absolutePath, pathToRoot } from './paths.js';
+import type { Options } from '../workstation/options.js';
+import { absolutePath, pathToRoot } from '../workstation/paths.js';
 
 /**
  * Converts `--inventory` and `--playbook-dir` to paths from the repository root, and returns the inputs that change.

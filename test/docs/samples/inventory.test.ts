@@ -81,14 +81,19 @@ test.each([
   expect(result).toMatchObject({ exitCode, codes: expect.arrayContaining([code]) });
 });
 
-test('swapped addresses need one of the two settings in the table', async () => {
-  const [diff = ''] = blocks('diff', page);
-  const side = (omitted: RegExp): Files => ({
-    'inventory.yml': INVENTORY.replace(/ +node4:\n +node5:\n/, diff.replace(omitted, '').replace(/^./gm, '')),
+test('swapped addresses need one of the two settings that the refusal names', async () => {
+  const withAddresses = (fourth: string, fifth: string): Files => ({
+    'inventory.yml': INVENTORY.replace('node4:', `$& { ansible_host: ${fourth} }`).replace(
+      'node5:',
+      `$& { ansible_host: ${fifth} }`,
+    ),
   });
-  const before = { ...side(/^\+.*\n/gm), 'group_vars/k3s_cluster.yml': 'fleet_role_enabled: true\n' };
-  const after = side(/^-.*\n/gm);
-  const [all = '', node4 = '', node5 = ''] = page.match(/fleet_role_previous_name: [^`]+/g) ?? [];
+  const enabled = { 'group_vars/k3s_cluster.yml': 'fleet_role_enabled: true\n' };
+  const before = { ...withAddresses('192.0.2.14', '192.0.2.15'), ...enabled };
+  const after = withAddresses('192.0.2.15', '192.0.2.14');
+  const all = 'fleet_role_previous_name: "{{ inventory_hostname }}"';
+  const node4 = 'fleet_role_previous_name: node5';
+  const node5 = 'fleet_role_previous_name: node4';
   expect(await plan(before, after)).toMatchObject({ exitCode: 1, codes: ['address-reused'] });
   expect(await plan(before, { ...after, 'group_vars/all.yml': all })).toMatchObject({ exitCode: 0 });
   const renamed = { ...after, 'host_vars/node4.yml': node4, 'host_vars/node5.yml': node5 };

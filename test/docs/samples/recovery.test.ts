@@ -38,7 +38,11 @@ testPage(PAGE, async (operator) => {
   operator.show('status', status, ['- [unreachable]']);
   const plan = await operator.run(`${RECOVER} --dry-run`);
   expect(plan).toContain('data-loss');
-  operator.show('plan', plan, ['Notes']);
+  const prose = plan.replace(/\s+/g, ' ');
+  expect(prose).toContain('Recovery is experimental');
+  expect(prose).toContain('Every write that did not reach mini2 will be lost. Its etcd log was last written at');
+  expect(prose).toContain('mini1, mini3 cannot be fenced, and may still be running behind a network partition.');
+  expect(prose).toContain('etcd members afterwards: mini2.');
   await operator.run(RECOVER);
   await replaceLostServers(operator);
   operator.declare('deleted', 'mini1', 'mini3');

@@ -120,7 +120,8 @@ try {
   console.log();
   limit('CPU time for the help relative to Node.js alone', help.cpu / node.cpu, 5);
   limit('CPU time for 30 hosts relative to the help', small.cpu / help.cpu, 8);
-  limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.75);
+  limit('Wall time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.75);
+  limit('CPU time for 1,000 hosts relative to Ansible', large.cpu / ansible.cpu, 1.1);
   limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);
   limit('CPU time to refuse 10,000 hosts relative to a move in 1,000', refused.cpu / large.cpu, 2.5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);

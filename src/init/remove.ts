@@ -17,7 +17,7 @@ import { describeChanged } from './access/grant-access.js';
 import { findInstalledKeys } from './access/installed-keys.js';
 import { knownHostName } from './access/known-hosts.js';
 import { type Login, planAccess } from './access/logins.js';
-import { keyNames, reads, SecretStore } from './access/secret-store.js';
+import { reads, SecretStore } from './access/secret-store.js';
 import { isBarePublicKey } from './access/workflow-key.js';
 import { findOtherInventories } from './inventory/other-inventories.js';
 import { intentBlocks } from './next-steps/common-steps.js';
@@ -42,7 +42,7 @@ export async function removeSetUp(
 ): Promise<void> {
   const { checkout, settings, io, progress } = session;
   const names = chooseNames(project, false);
-  const { privateKey, publicKey, knownHosts } = keyNames(names);
+  const { privateKey, publicKey, knownHosts } = names.keys;
   const workflow = checkout.read(names.path) ?? '';
   if (
     workflow === '' &&

@@ -15,7 +15,7 @@ import { editAuthorizedKeys, type KeyEdit, type KeyOutcome, keyLine, keyTag } fr
 import { type Credential, listCredentials } from './credentials.js';
 import { findInstalledKeys } from './installed-keys.js';
 import { updateKnownHosts } from './known-hosts.js';
-import { keyNames, reads, type SecretStore } from './secret-store.js';
+import { reads, type SecretStore } from './secret-store.js';
 import { generateKey, isBarePublicKey } from './workflow-key.js';
 
 export interface Grant {
@@ -38,8 +38,8 @@ export async function planGrant(
     ({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)),
   );
   const key = await planKey(session, workflow, store);
-  const hasEarlierKey = store?.variable(keyNames(names).publicKey) !== undefined;
-  return { key, hasEarlierKey, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
+  const hasEarlierKey = store?.variable(names.keys.publicKey) !== undefined;
+  return { key, hasEarlierKey, storesHostKeys: reads(text, names.keys.knownHosts), credentials };
 }
 
 async function planKey(
@@ -47,7 +47,7 @@ async function planKey(
   workflow: DraftedWorkflow,
   store: SecretStore | null,
 ): Promise<Grant['key']> {
-  const { privateKey, publicKey } = keyNames(workflow.names);
+  const { privateKey, publicKey } = workflow.names.keys;
   if (!reads(workflow.text, privateKey)) return 'unused';
   if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0)) return 'new';
   const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
@@ -69,7 +69,7 @@ async function planStoredKey(
   { names, access }: DraftedWorkflow,
   store: SecretStore,
 ): Promise<Grant['key']> {
-  const { publicKey } = keyNames(names);
+  const { publicKey } = names.keys;
   const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(
     session,
     access.logins,
@@ -125,7 +125,7 @@ export async function grantAccess(
       publicKey === undefined ? null : { tag, formerTags, publicKey, line: keyLine(publicKey, tag, access.logins) };
     return connectHosts(session, workflow, store, edit, grant);
   };
-  const storedKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
+  const storedKey = grant.key === 'stored' ? store.variable(names.keys.publicKey) : undefined;
   const outcomes = await (grant.key === 'new'
     ? installNewKey(session, workflow, store, authorise)
     : authorise(storedKey));
@@ -142,7 +142,7 @@ async function installNewKey(
   store: SecretStore,
   authorise: Authorise,
 ): Promise<readonly KeyOutcome[]> {
-  const { privateKey, publicKey } = keyNames(names);
+  const { privateKey, publicKey } = names.keys;
   const installed = await findInstalledKeys(session, access.logins, names, store);
   // Replacing a key that works would lock the workflow out of every host that cannot get the new one.
   const isInUse = store.pathsOf(privateKey).length > 0;
@@ -178,7 +178,7 @@ async function connectHosts(
   );
 
   if (storesHostKeys) {
-    const { knownHosts } = keyNames(names);
+    const { knownHosts } = names.keys;
     const stored = store.variable(knownHosts) ?? '';
     const verified = outcomes.flatMap(({ login, isVerified }) => (isVerified ? login : []));
     const { text, missing } = await updateKnownHosts(session, verified, stored);

@@ -5,7 +5,7 @@ import type { InitSession } from '../session.js';
 import type { Names } from '../workflow/workflow-names.js';
 import { editAuthorizedKeys, type KeyOutcome, keyTag } from './authorized-keys.js';
 import type { Login } from './logins.js';
-import { keyNames, type SecretStore } from './secret-store.js';
+import type { SecretStore } from './secret-store.js';
 
 export interface InstalledKeys {
   readonly outcomes: readonly KeyOutcome[];
@@ -36,7 +36,7 @@ export async function findInstalledKeys(
   for (const tag of new Set(lines.map((line) => line.tag)))
     if (tag !== currentTag && (await store.github.wasNamed(tag.slice(prefix.length)))) ownTags.add(tag);
 
-  const stored = store.variable(keyNames(names).publicKey);
+  const stored = store.variable(names.keys.publicKey);
   const own = lines.filter(({ tag }) => ownTags.has(tag));
   const hostsWithStoredKey = own.flatMap(({ host, key }) => (key === stored ? host : []));
   const hostsWithOtherKey = [...new Set(own.flatMap(({ host, key }) => (key === stored ? [] : host)))];

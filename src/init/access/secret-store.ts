@@ -12,15 +12,6 @@ interface Entry {
   readonly updated_at: string;
 }
 
-/** The secret with the private key, and the two variables that go with it. */
-export function keyNames({ suffix }: Names): Readonly<Record<'privateKey' | 'publicKey' | 'knownHosts', string>> {
-  return {
-    privateKey: `FLEET_SSH_KEY${suffix}`,
-    publicKey: `FLEET_SSH_PUBLIC_KEY${suffix}`,
-    knownHosts: `FLEET_KNOWN_HOSTS${suffix}`,
-  };
-}
-
 /** Whether the text of a workflow reads this secret or variable. */
 export function reads(workflow: string, name: string): boolean {
   return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
@@ -42,7 +33,7 @@ export class SecretStore {
   constructor(github: GitHubRepository, workflow: string, names: Names) {
     type Job = { readonly environment?: string | { readonly name?: string } } | null;
     const jobs = Object.values<Job>(parseDocument(workflow).toJS()?.jobs ?? {});
-    const environment = jobs.find((job) => reads(JSON.stringify(job), keyNames(names).privateKey))?.environment;
+    const environment = jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))?.environment;
     this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
     this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
     this.github = github;

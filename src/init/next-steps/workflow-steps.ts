@@ -8,7 +8,7 @@ import { withGivenOptions } from '../../messages/option-names.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import type { Options } from '../../workstation/options.js';
 import { listCredentials } from '../access/credentials.js';
-import { keyNames, reads } from '../access/secret-store.js';
+import { reads } from '../access/secret-store.js';
 import { clustersLeftOff } from '../inventory/variables.js';
 import { type Commit, refusalSteps } from '../pull-request/commit.js';
 import type { InitSession } from '../session.js';
@@ -56,7 +56,7 @@ export function stepsAfterFiles(
     ...policySteps(workflow),
   ];
   if (isGenerated && spec.network === 'self-hosted') steps.push(registrationStep(hostsLabels(spec)));
-  const known = [...Object.values(keyNames(names)), ...namesOf(listCredentials(project, names, settings))];
+  const known = [...Object.values(names.keys), ...namesOf(listCredentials(project, names, settings))];
   const needed = known.filter((name) => reads(text, name));
   if (needed.length > 0) {
     const finish: Step = [

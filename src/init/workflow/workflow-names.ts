@@ -1,3 +1,5 @@
+import { type KeyNames, keyNames } from '../../github/workflow-access.js';
+
 /** The names that two inventories of one repository must not share. */
 export interface Names {
   /** Names the workflow, and starts the names of its concurrency groups and its branch. */
@@ -7,6 +9,7 @@ export interface Names {
   readonly nightlyPath: string;
   /** Ends the names of the workflow's secrets and variables. */
   readonly suffix: string;
+  readonly keys: KeyNames;
 }
 
 /**
@@ -18,12 +21,8 @@ export function namesFor(inventory: string | null): Names {
   const tail = stem === undefined ? '' : `-${stem.replace(/[^a-z\d]/gi, '-').toLowerCase()}`;
   const name = `fleet-role${tail}`;
   const file = `.github/workflows/${name}`;
-  return {
-    name,
-    path: `${file}.yml`,
-    nightlyPath: `${file}.nightly.yml`,
-    suffix: tail.replaceAll('-', '_').toUpperCase(),
-  };
+  const suffix = tail.replaceAll('-', '_').toUpperCase();
+  return { name, path: `${file}.yml`, nightlyPath: `${file}.nightly.yml`, suffix, keys: keyNames(suffix) };
 }
 
 export const DEFAULT_NAMES = namesFor(null);

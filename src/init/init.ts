@@ -128,7 +128,7 @@ async function setUpRepository(initial: InitSession): Promise<void> {
 
   // 6. Do the whole set-up, or only write the files and say what remains.
   if (workflow !== null && github !== null) {
-    await setUp(session, github, workflow, { edits, paths });
+    await setUp(session, github, workflow, paths, edits);
   } else if (!settings.dryRun) {
     const commit = planCommit(project, paths, workflow, edits);
     await confirmAndWrite(session, edits, usesGitHub);

@@ -5,7 +5,6 @@
 import { isWorkflowPath } from '../github/merge-effect.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { UserError } from '../messages/errors.js';
-import { textBlocks } from '../report/block.js';
 import { say, show } from '../terminal/print.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
@@ -16,7 +15,7 @@ import { SecretStore } from './access/secret-store.js';
 import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './next-steps/common-steps.js';
 import { pinSteps } from './next-steps/security-steps.js';
 import { listDoubts, mergeSteps } from './next-steps/workflow-steps.js';
-import { type Commit, planCommit } from './pull-request/commit.js';
+import type { Commit } from './pull-request/commit.js';
 import { type Proposal, planProposal, propose, switchToHead } from './pull-request/open-pull-request.js';
 import { canTest, testWorkflow } from './pull-request/test-workflow.js';
 import { requireConfirmation } from './questions.js';
@@ -28,21 +27,15 @@ export async function setUp(
   session: InitSession,
   github: GitHubRepository,
   workflow: DraftedWorkflow,
-  { edits, paths }: { readonly edits: readonly FileEdit[]; readonly paths: readonly string[] },
+  paths: readonly string[],
+  edits: readonly FileEdit[],
 ): Promise<void> {
   const { checkout, settings, options, progress } = session;
-  const { project, names, spec, text } = workflow;
+  const { names, spec, text } = workflow;
 
   // 1. Find out what is missing, and ask.
-  const proposal = await planProposal(checkout, github, { base: spec.branch, names, paths, edits });
-  const commit = planCommit(project, paths, workflow, edits);
-  if (proposal !== null) rejectUnfinishedFiles(workflow, commit);
-  const uncommitted = checkout.uncommitted();
-  const ownEdits = commit.files.filter((path) => uncommitted.has(path) && !isWorkflowPath(path));
-  if (proposal?.startsUpdate && ownEdits.length > 0)
-    throw new UserError(
-      `The pull request would also apply your uncommitted edits of ${formatList(ownEdits)}. Commit them to a branch if it should, or else stash them, and run this again.`,
-    );
+  const proposal = await planProposal(github, workflow, paths, edits);
+  if (proposal !== null) rejectUnfinishedFiles(workflow, proposal);
   const store = new SecretStore(github, text, names);
   await progress.during(`Reading ${github.name}`, async () => {
     if (/\b(?:secrets|vars)\./.test(text)) await store.load();
@@ -53,11 +46,11 @@ export async function setUp(
   const place = store.environment
     ? `the environment ${store.environment} of ${github.name}`
     : `${github.name}, for use by anyone with write access`;
-  const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, commit, github.name)];
+  const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, github.name)];
   if (canTest(workflow)) intents.push(ACCESS_TEST);
   if (intents.length === 0) return say('Nothing is left to set up.');
   const doubts = [...listDoubts(workflow, options, github.isPrivate)];
-  if (proposal !== null) doubts.push(...baseDoubts(session, github, proposal), ...commit.checks);
+  if (proposal !== null) doubts.push(...baseDoubts(session, github, proposal), ...proposal.commit.checks);
   show([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
   if (settings.dryRun) return;
   const question = 'Continue? --dry-run shows the files, and --remove revokes the access.';
@@ -66,16 +59,16 @@ export async function setUp(
   // 2. Write the files first, because the next init reads the user's choices from them.
   if (proposal !== null) switchToHead(checkout, proposal);
   checkout.write(edits);
-  const outcomes = await grantAccess(session, github, workflow, store, grant);
+  const outcomes = await grantAccess(session, workflow, store, grant);
 
   // 3. Open the pull request, and test it.
   let url: string | null = null;
   if (proposal !== null) {
-    const work = (): Promise<string> => propose(checkout, github, proposal, commit);
+    const work = (): Promise<string> => propose(checkout, github, proposal);
     url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
   }
   reportHostProblems(workflow, outcomes);
-  if (workflow.isGenerated) await testWorkflow(session, github, workflow, proposal, store, outcomes);
+  if (workflow.isGenerated) await testWorkflow(session, workflow, proposal, store, outcomes);
   else say(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
   if (url !== null) show(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
 }
@@ -86,22 +79,27 @@ const ACCESS_TEST = "test the workflow's access to the hosts";
 export async function showSetUp(session: InitSession, workflow: DraftedWorkflow, commit: Commit): Promise<void> {
   rejectSecrets(commit);
   const grant = await planGrant(session, workflow, null);
-  const intents = [...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub')];
-  intents.push(
+  const intents = [
+    ...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub'),
     `commit the files, and open a pull request into ${workflow.spec.branch}`,
-    ...(canTest(workflow) ? [ACCESS_TEST] : []),
-  );
+  ];
+  if (canTest(workflow)) intents.push(ACCESS_TEST);
   show(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
   show(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
 }
 
 /** init pushes these files itself, so the user gets no later chance to correct them. */
-function rejectUnfinishedFiles({ project }: DraftedWorkflow, commit: Commit): void {
+function rejectUnfinishedFiles({ project }: DraftedWorkflow, { commit, startsUpdate }: Proposal): void {
   rejectSecrets(commit);
   const steps = composeFileSteps(project);
-  if (steps.length === 0) return;
   show(stepBlocks(steps));
-  throw new UserError('Nothing was changed. Make that edit, and run this again.');
+  if (steps.length > 0) throw new UserError('Nothing was changed. Make that edit, and run this again.');
+  const uncommitted = project.checkout.uncommitted();
+  const ownEdits = commit.files.filter((path) => uncommitted.has(path) && !isWorkflowPath(path));
+  if (startsUpdate && ownEdits.length > 0)
+    throw new UserError(
+      `The pull request would also apply your uncommitted edits of ${formatList(ownEdits)}. Commit them to a branch if it should, or else stash them, and run this again.`,
+    );
 }
 
 function rejectSecrets({ refusal }: Commit): void {
@@ -122,9 +120,10 @@ function baseDoubts(
   ];
 }
 
-function describeProposal(proposal: Proposal | null, { files }: Commit, repository: string): readonly string[] {
+function describeProposal(proposal: Proposal | null, repository: string): readonly string[] {
   if (proposal === null) return [];
   const { base, head, existing, unpushed } = proposal;
+  const { files } = proposal.commit;
   const lines = files.length === 0 ? [] : [`commit ${formatList(files, files.length)} to the branch ${head}`];
   if (unpushed > 0) lines.push(`push ${count(unpushed, 'earlier commit')} that only this clone has`);
   if (existing && existing.base.ref !== base)
@@ -136,7 +135,7 @@ function describeProposal(proposal: Proposal | null, { files }: Commit, reposito
 /** A host whose file init cannot edit may get the key from a playbook, so the access test decides about that one. */
 function reportHostProblems(workflow: DraftedWorkflow, outcomes: readonly KeyOutcome[]): void {
   const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
-  show(textBlocks(failed.flatMap(({ problem }) => problem ?? [])));
+  say(...failed.flatMap(({ problem }) => problem ?? []));
   const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
   if (unfinished.length > 0)
     throw new UserError(`The set-up is unfinished on ${formatList(unfinished)}. Fix that, and run this again.`);

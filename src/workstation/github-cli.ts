@@ -4,7 +4,6 @@
 
 import { oneLine } from '../hosts/ssh/failures.js';
 import { execute } from '../hosts/ssh/process.js';
-import type { Labels } from '../init/workflow/runners.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
 import { UserError } from '../messages/errors.js';
 
@@ -77,7 +76,7 @@ export class GitHubRepository {
   }
 
   /** Whether a runner with these labels is known to be online. Only an administrator may list the runners. */
-  async hasRunner(wanted: Labels): Promise<boolean> {
+  async hasRunner(wanted: readonly string[]): Promise<boolean> {
     type Runner = { readonly status: string; readonly labels: readonly { readonly name: string }[] };
     const runners = await this.list<Runner>('actions/runners', 'runners').catch(ignoreStatus([403, 404], []));
     const hasLabels = ({ labels }: Runner): boolean =>

@@ -5,24 +5,22 @@ import { say, show } from '../../terminal/print.js';
 import { ask } from '../../terminal/prompt.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
-import type { GitHubRepository } from '../../workstation/github-cli.js';
 import { CANCELLED } from '../interrupt.js';
 import { stepBlocks } from '../next-steps/common-steps.js';
 import { policySteps } from '../next-steps/network-steps.js';
 import type { InitSession } from '../session.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
-import { editAuthorizedKeys, type KeyEdit, type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
+import { type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
 import { type Credential, listCredentials } from './credentials.js';
-import { findInstalledKeys } from './installed-keys.js';
+import { findInstalledKeys, visitHosts } from './installed-keys.js';
 import { updateKnownHosts } from './known-hosts.js';
 import { reads, type SecretStore } from './secret-store.js';
 import { generateKey, isBarePublicKey } from './workflow-key.js';
 
-export interface Grant {
+interface Grant {
   /** A `stored` key is one that the hosts have already. A `foreign` key is any other, and init never authorises it. */
   readonly key: 'unused' | 'new' | 'stored' | 'foreign';
   readonly hasEarlierKey: boolean;
-  readonly storesHostKeys: boolean;
   /** Those that the workflow reads and GitHub lacks. */
   readonly credentials: readonly Credential[];
 }
@@ -38,8 +36,7 @@ export async function planGrant(
     ({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)),
   );
   const key = await planKey(session, workflow, store);
-  const hasEarlierKey = store?.variable(names.keys.publicKey) !== undefined;
-  return { key, hasEarlierKey, storesHostKeys: reads(text, names.keys.knownHosts), credentials };
+  return { key, hasEarlierKey: store?.variable(names.keys.publicKey) !== undefined, credentials };
 }
 
 async function planKey(
@@ -70,12 +67,7 @@ async function planStoredKey(
   store: SecretStore,
 ): Promise<Grant['key']> {
   const { publicKey } = names.keys;
-  const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(
-    session,
-    access.logins,
-    names,
-    store,
-  );
+  const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(session, access.logins, store);
   if (hostsWithOtherKey.length > 0) {
     say(`The workflow's key on ${formatList(hostsWithOtherKey)} is not the one in ${publicKey}.`);
     if (await session.questions?.confirm('Replace both with a new key?', false)) return 'new';
@@ -96,9 +88,14 @@ function requireAllHosts(outcomes: readonly KeyOutcome[], consequence: string): 
     throw new UserError([...problems, `${consequence} Fix that, and run this again.`].join('\n'));
 }
 
-export function describeGrant(grant: Grant, { access }: DraftedWorkflow, place: string): readonly string[] {
+export function describeGrant(
+  grant: Grant,
+  { access, names, text }: DraftedWorkflow,
+  place: string,
+): readonly string[] {
   const secrets = [...(grant.key === 'new' ? ['a new SSH key'] : []), ...namesOf(grant.credentials)];
-  const users = formatList([...new Set(access.logins.flatMap(({ user }) => user ?? []))]) || 'the SSH user';
+  const users =
+    formatList([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
   const hosts = count(access.logins.length, 'host');
   const lines: string[] = [];
   if (secrets.length > 0) lines.push(`store ${formatList(secrets, secrets.length)} in ${place}`);
@@ -107,49 +104,39 @@ export function describeGrant(grant: Grant, { access }: DraftedWorkflow, place: 
       `add the key to authorized_keys of ${users} on ${hosts}${grant.hasEarlierKey ? ', and revoke the earlier one' : ''}`,
     );
   if (grant.key === 'stored') lines.push(`add the workflow's key to authorized_keys of ${users}, where it is missing`);
-  if (grant.storesHostKeys) lines.push('give the workflow the host keys that you already trust');
+  if (reads(text, names.keys.knownHosts)) lines.push('give the workflow the host keys that you already trust');
   return lines;
 }
 
 export async function grantAccess(
   session: InitSession,
-  github: GitHubRepository,
   workflow: DraftedWorkflow,
   store: SecretStore,
   grant: Grant,
 ): Promise<readonly KeyOutcome[]> {
-  const { names, access } = workflow;
-  const tag = keyTag(names, github.name);
-  const authorise: Authorise = (publicKey, formerTags = []) => {
-    const edit =
-      publicKey === undefined ? null : { tag, formerTags, publicKey, line: keyLine(publicKey, tag, access.logins) };
-    return connectHosts(session, workflow, store, edit, grant);
-  };
-  const storedKey = grant.key === 'stored' ? store.variable(names.keys.publicKey) : undefined;
+  const storedKey = grant.key === 'stored' ? store.variable(workflow.names.keys.publicKey) : undefined;
   const outcomes = await (grant.key === 'new'
-    ? installNewKey(session, workflow, store, authorise)
-    : authorise(storedKey));
+    ? installNewKey(session, workflow, store)
+    : connectHosts(session, workflow, store, storedKey));
   await storeCredentials(session, workflow, store, grant);
   return outcomes;
 }
 
-type Authorise = (publicKey?: string, formerTags?: readonly string[]) => Promise<readonly KeyOutcome[]>;
-
 /** The secret is deleted first and written last. After an interruption, the next init therefore makes another key. */
 async function installNewKey(
   session: InitSession,
-  { names, access }: DraftedWorkflow,
+  workflow: DraftedWorkflow,
   store: SecretStore,
-  authorise: Authorise,
 ): Promise<readonly KeyOutcome[]> {
-  const { privateKey, publicKey } = names.keys;
-  const installed = await findInstalledKeys(session, access.logins, names, store);
+  const { privateKey, publicKey } = workflow.names.keys;
+  // The user may have been asked since the hosts were last read, so a host may have gone to sleep meanwhile.
+  const installed = await findInstalledKeys(session, workflow.access.logins, store);
   // Replacing a key that works would lock the workflow out of every host that cannot get the new one.
   const isInUse = store.pathsOf(privateKey).length > 0;
   if (isInUse || installed.dependsOnStoredKey) requireAllHosts(installed.outcomes, 'The key was not replaced.');
   await store.delete(privateKey);
   const key = generateKey();
-  const outcomes = await authorise(key.publicKey, installed.formerTags);
+  const outcomes = await connectHosts(session, workflow, store, key.publicKey, installed.formerTags);
   const storeKey = async (): Promise<void> => {
     await store.setVariable(publicKey, key.publicKey);
     await store.setSecret(privateKey, key.privateKey);
@@ -164,21 +151,19 @@ async function installNewKey(
 /** Authorises the key if init knows it, and stores the host keys. */
 async function connectHosts(
   session: InitSession,
-  { access: { logins }, names }: DraftedWorkflow,
+  { access: { logins }, names, text: workflow }: DraftedWorkflow,
   store: SecretStore,
-  edit: KeyEdit | null,
-  { storesHostKeys }: Grant,
+  publicKey: string | undefined,
+  formerTags: readonly string[] = [],
 ): Promise<readonly KeyOutcome[]> {
   const { progress } = session;
-  if (edit === null && !storesHostKeys) return [];
-  let outcomes = await progress.during(
-    'Logging in to the hosts',
-    () => editAuthorizedKeys(session, logins, edit),
-    (all) => describeChanged('Authorised', all),
-  );
+  const { knownHosts } = names.keys;
+  const tag = keyTag(names, store.github.name);
+  const edit = publicKey === undefined ? null : { tag, formerTags, publicKey, line: keyLine(publicKey, tag, logins) };
+  if (edit === null && !reads(workflow, knownHosts)) return [];
+  let outcomes = await visitHosts(session, logins, edit);
 
-  if (storesHostKeys) {
-    const { knownHosts } = names.keys;
+  if (reads(workflow, knownHosts)) {
     const stored = store.variable(knownHosts) ?? '';
     const verified = outcomes.flatMap(({ login, isVerified }) => (isVerified ? login : []));
     const { text, missing } = await updateKnownHosts(session, verified, stored);
@@ -191,11 +176,6 @@ async function connectHosts(
   }
   if (edit !== null) show(stepBlocks([['If your playbook manages authorized_keys, give it this line:', edit.line]]));
   return outcomes;
-}
-
-export function describeChanged(verb: string, outcomes: readonly KeyOutcome[]): string | undefined {
-  const changed = outcomes.flatMap(({ login, isChanged }) => (isChanged ? login.name : []));
-  return changed.length === 0 ? undefined : `${verb} the key on ${formatList(changed)}`;
 }
 
 async function storeCredentials(

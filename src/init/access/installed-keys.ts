@@ -1,13 +1,13 @@
 // Finds the keys that init has authorised on the hosts for this repository and inventory. A line's tag has the name
 // that the repository had at the time, and the hosts may also have the lines of other repositories.
 
+import { formatList } from '../../text/lists.js';
 import type { InitSession } from '../session.js';
-import type { Names } from '../workflow/workflow-names.js';
-import { editAuthorizedKeys, type KeyOutcome, keyTag } from './authorized-keys.js';
+import { editAuthorizedKeys, type KeyEdit, type KeyOutcome, keyTag } from './authorized-keys.js';
 import type { Login } from './logins.js';
 import type { SecretStore } from './secret-store.js';
 
-export interface InstalledKeys {
+interface InstalledKeys {
   readonly outcomes: readonly KeyOutcome[];
   /** The hosts that have the public key of the repository's variable, under one of this repository's tags. */
   readonly hostsWithStoredKey: readonly string[];
@@ -18,15 +18,27 @@ export interface InstalledKeys {
   readonly dependsOnStoredKey: boolean;
 }
 
+/** Runs `editAuthorizedKeys` as one phase, whose last line names the hosts that have changed. */
+export function visitHosts(
+  session: InitSession,
+  logins: readonly Login[],
+  edit: KeyEdit | null,
+): Promise<readonly KeyOutcome[]> {
+  const describe = (outcomes: readonly KeyOutcome[]): string | undefined => {
+    const changed = outcomes.flatMap(({ login, isChanged }) => (isChanged ? login.name : []));
+    if (edit === null || changed.length === 0) return undefined;
+    return `${edit.line === '' ? 'Revoked' : 'Authorised'} the key on ${formatList(changed)}`;
+  };
+  return session.progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, edit), describe);
+}
+
 export async function findInstalledKeys(
   session: InitSession,
   logins: readonly Login[],
-  names: Names,
   store: SecretStore,
 ): Promise<InstalledKeys> {
-  const outcomes = await session.progress.during('Logging in to the hosts', () =>
-    editAuthorizedKeys(session, logins, null),
-  );
+  const { names } = store;
+  const outcomes = await visitHosts(session, logins, null);
   const prefix = keyTag(names, '');
   const lines = outcomes
     .flatMap(({ login, tagged }) => tagged.map((each) => ({ ...each, host: login.name })))

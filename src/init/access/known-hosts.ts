@@ -23,6 +23,7 @@ export async function updateKnownHosts(
   logins: readonly Login[],
   stored: string,
 ): Promise<{ readonly text: string; readonly missing: readonly Login[] }> {
+  // `planAccess` has asked ssh only about the nodes, and without the workflow's user, on which these files may depend.
   const effective = await effectiveSettings(logins, io);
   const lines = new Set(stored.split('\n').map((line) => line.trim()));
   const missing: Login[] = [];
@@ -32,7 +33,7 @@ export async function updateKnownHosts(
     writeFileSync(storedFile, stored);
     writeFileSync(givenFile, settings.sshKnownHosts ?? '');
     for (const [login, local] of effective) {
-      const name = knownHostName(login.host, login.port);
+      const name = knownHostName(login.connection.host, login.connection.port);
       const trusted = findTrusted(local, settings.sshKnownHosts === null ? null : givenFile).map((line) =>
         line.replace(
           /^(@\S+\s+)?\S+\s+(\S+)\s+(\S+).*/,

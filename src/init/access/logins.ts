@@ -23,9 +23,6 @@ import { readSshSettings } from '../../workstation/ssh-settings.js';
 export interface Login {
   /** The name in the inventory, or a jump host's address. */
   readonly name: string;
-  readonly host: string;
-  readonly port: number;
-  readonly user: string | null;
   /** The ProxyJump hops that lead to it. */
   readonly jumps: readonly string[];
   /** The inventory declares the host lost, so init does not wait for it. */
@@ -76,9 +73,8 @@ export async function planAccess(fleet: Fleet, io: Io, chosenUser: string | null
     ...sshHosts.flatMap((host) => listJumpLogins(host, sshUser)),
     ...sshHosts.map((host) => loginOf(host, sshUser, lost.includes(host.name))),
   ];
-  const logins = [
-    ...new Map(all.map((each) => [`${each.user} ${each.host} ${each.port} ${each.jumps}`, each])).values(),
-  ];
+  const accountOf = ({ connection: { user, host, port }, jumps }: Login): string => `${user} ${host} ${port} ${jumps}`;
+  const logins = [...new Map(all.map((each) => [accountOf(each), each])).values()];
   const warnings = [
     ...warnOfLocalSettings(sshHosts, localSetting),
     ...warnOfLocalConnections(hosts),
@@ -88,10 +84,14 @@ export async function planAccess(fleet: Fleet, io: Io, chosenUser: string | null
   return { logins, sshUser, warnings };
 }
 
+/** The connections that the runner opens itself, rather than through a jump host. */
+export function directConnections(logins: readonly Login[]): readonly HostConnection[] {
+  return logins.flatMap(({ jumps, connection }) => (jumps.length === 0 ? connection : []));
+}
+
 function loginOf(target: Target, sshUser: string | null, isLost = false): Login {
   const connection = { ...target.connection, user: target.connection.user ?? sshUser };
-  const { host, port, user } = connection;
-  return { name: target.name, host, port, user, jumps: jumpsOf(target), isLost, connection };
+  return { name: target.name, jumps: jumpsOf(target), isLost, connection };
 }
 
 function listJumpLogins(host: Host, sshUser: string | null): readonly Login[] {
@@ -128,7 +128,7 @@ function warnOfLocalConnections(hosts: readonly Host[]): readonly string[] {
 }
 
 function warnOfMissingUsers(logins: readonly Login[]): readonly string[] {
-  const hosts = new Set(logins.filter(({ user }) => user === null).map(({ host }) => host));
+  const hosts = new Set(logins.flatMap(({ connection: { user, host } }) => (user === null ? host : [])));
   return [...hosts].map((host) => `The jump host ${host} has no user. Write it as USER@${host} in the inventory.`);
 }
 

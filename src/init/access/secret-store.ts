@@ -25,6 +25,7 @@ export class SecretStore {
   /** The environment of the job that reads the key, if the user has given it one. */
   readonly environment: string | null;
   readonly github: GitHubRepository;
+  readonly names: Names;
   /** The text of the jobs outside that environment, whose secrets have to stay in the repository. */
   readonly #otherJobs: string;
   /** What `load` has found, by the path of its list in GitHub's API. */
@@ -37,6 +38,7 @@ export class SecretStore {
     this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
     this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
     this.github = github;
+    this.names = names;
   }
 
   async load(): Promise<this> {

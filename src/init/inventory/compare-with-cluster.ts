@@ -10,7 +10,6 @@ import { parseJoinUrl } from '../../fleet/join-urls.js';
 import { readFleet } from '../../fleet/read-fleet.js';
 import { PINS } from '../../fleet/variables.js';
 import { localRun } from '../../github/events.js';
-import { terminalOptions } from '../../github/logger.js';
 import type { FileEdit } from '../../inventory-editor/checkout.js';
 import { withFile } from '../../inventory-editor/ignored-files.js';
 import type { Project } from '../../inventory-editor/project.js';
@@ -19,9 +18,8 @@ import { UserError } from '../../messages/errors.js';
 import type { Assessment } from '../../reconcile/assess/assess.js';
 import { buildDocument } from '../../report/document.js';
 import { withCodeReference } from '../../report/formats/code-reference.js';
-import { toTerminal } from '../../report/formats/terminal.js';
 import { listJoinUrls } from '../../report/sections/topology.js';
-import { print, say, show } from '../../terminal/print.js';
+import { say, show } from '../../terminal/print.js';
 import { formatList, listOf } from '../../text/lists.js';
 import { cancelOnInterrupt } from '../interrupt.js';
 import type { InitSession } from '../session.js';
@@ -86,7 +84,7 @@ async function compareWithCluster(
     status(hiding, (each) => assessments.push(each)),
   );
   if (report.status?.healthy !== true) {
-    print(toTerminal(withCodeReference(buildDocument(report)), terminalOptions()));
+    show(withCodeReference(buildDocument(report)));
     throw new UserError(
       'The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.',
     );
@@ -112,7 +110,7 @@ async function compareWithCluster(
     }
   }
   if (context.io.signal.aborted) throw new UserError('Cancelled. Nothing was written.');
-  show([{ kind: 'text', lines: context.fleets.confidential.hide(lines) }]);
+  say(...context.fleets.confidential.hide(lines));
   return joinUrls;
 }
 

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { Login } from '../access/logins.js';
+import { directConnections, type Login } from '../access/logins.js';
 
 /** The tag with which the workflow's runner joins the mesh network. */
 export const RUNNER_TAG = 'tag:ci';
@@ -10,7 +10,7 @@ export const RUNNER_TAG = 'tag:ci';
  * `substitute` stands for them in the grant.
  */
 export function sshGrant(logins: readonly Login[], substitute: string): { grant: string; names: readonly string[] } {
-  const direct = logins.filter(({ jumps }) => jumps.length === 0);
+  const direct = directConnections(logins);
   const hosts = [...new Set(direct.map(({ host }) => host))];
   const names = hosts.filter((host) => isIP(host) === 0);
   const dst = [...hosts.filter((host) => isIP(host) !== 0), ...(names.length === 0 ? [] : [substitute])];

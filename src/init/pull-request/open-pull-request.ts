@@ -8,8 +8,9 @@ import { linesOf, listUnpushed } from '../../inventory-editor/unpublished.js';
 import { UserError } from '../../messages/errors.js';
 import type { GitHubRepository } from '../../workstation/github-cli.js';
 import { CANCELLED } from '../interrupt.js';
+import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
 import type { Names } from '../workflow/workflow-names.js';
-import { COMMIT_SUBJECT, type Commit } from './commit.js';
+import { COMMIT_SUBJECT, type Commit, planCommit } from './commit.js';
 
 export interface PullRequest {
   readonly number: number;
@@ -23,6 +24,7 @@ export interface Proposal {
   readonly head: string;
   /** The pull request that is open already. */
   readonly existing: PullRequest | undefined;
+  readonly commit: Commit;
   /** The number of earlier commits that the push publishes. */
   readonly unpushed: number;
   readonly hasWorkflow: boolean;
@@ -47,10 +49,14 @@ export function isInitBranch(branch: string, { name }: Names): boolean {
  * @param paths the workflows, and the files with init's variables.
  */
 export async function planProposal(
-  checkout: Checkout,
   github: GitHubRepository,
-  { base, names, paths, edits }: { base: string; names: Names; paths: readonly string[]; edits: readonly FileEdit[] },
+  workflow: DraftedWorkflow,
+  paths: readonly string[],
+  edits: readonly FileEdit[],
 ): Promise<Proposal | null> {
+  const { project, names } = workflow;
+  const { checkout } = project;
+  const base = workflow.spec.branch;
   const remote = fetchBase(checkout, github, base);
   const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
   const textAt = (commit: string, path: string): string => checkout.readAt(commit, path).trim();
@@ -84,15 +90,9 @@ export async function planProposal(
   const isAdoption = !hasWorkflow && setsNew(ENABLED);
   const startsUpdate = hasWorkflow && !isInitBranch(current, names);
   const unpushed = Number(checkout.git('rev-list', '--count', 'HEAD', '--not', '--remotes=origin'));
-  return {
-    base,
-    head: current === base ? unusedBranch(checkout, names) : current,
-    existing,
-    unpushed,
-    hasWorkflow,
-    isAdoption,
-    startsUpdate,
-  };
+  const head = current === base ? unusedBranch(checkout, names) : current;
+  const commit = planCommit(project, paths, workflow, edits);
+  return { base, head, existing, commit, unpushed, hasWorkflow, isAdoption, startsUpdate };
 }
 
 /**
@@ -124,8 +124,7 @@ export function switchToHead(checkout: Checkout, { head }: Proposal): void {
 export async function propose(
   checkout: Checkout,
   github: GitHubRepository,
-  { base, head, existing }: Proposal,
-  { files, reviewed }: Commit,
+  { base, head, existing, commit: { files, reviewed } }: Proposal,
 ): Promise<string> {
   if (files.length > 0) {
     git(checkout, 'add', '--', ...files.filter((path) => checkout.stat(path)));
@@ -155,9 +154,9 @@ const GIT_FIXES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** This blocks, so that no progress line overwrites a prompt for a passphrase. */
-function git({ root }: Checkout, ...args: readonly string[]): string {
+function git({ root }: Checkout, ...args: readonly string[]): void {
   const { status, signal, stdout, stderr } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
-  if (status === 0) return stdout;
+  if (status === 0) return;
   if (signal === 'SIGINT') throw new UserError(CANCELLED);
   const otherwise = args[0] === 'commit' ? 'Fix that or commit the staged files yourself' : 'Fix that';
   const [, fix = otherwise] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];

@@ -1,9 +1,7 @@
 // The last step of the set-up: the pull request's plan has to pass, and the workflow has to reach the hosts.
 
 import { UserError } from '../../messages/errors.js';
-import { textBlocks } from '../../report/block.js';
 import { say, show } from '../../terminal/print.js';
-import type { GitHubRepository } from '../../workstation/github-cli.js';
 import type { KeyOutcome } from '../access/authorized-keys.js';
 import type { SecretStore } from '../access/secret-store.js';
 import { stepBlocks } from '../next-steps/common-steps.js';
@@ -22,13 +20,13 @@ export function canTest({ isGenerated, spec }: DraftedWorkflow): boolean {
 
 export async function testWorkflow(
   { checkout, progress }: InitSession,
-  github: GitHubRepository,
   workflow: DraftedWorkflow,
   proposal: Proposal | null,
   store: SecretStore,
   outcomes: readonly KeyOutcome[],
 ): Promise<void> {
   const { spec, names, access, project } = workflow;
+  const { github } = store;
   const branch = proposal?.head ?? spec.branch;
   const target: RunTarget = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
   const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME --repo ${checkout.originName()}".`;
@@ -42,7 +40,7 @@ export async function testWorkflow(
       );
     if (!hasFailed(run)) return;
     const reason = await readFailure(github, run);
-    show(textBlocks(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
+    say(...(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
     if (/sudo|Vault|SOPS/.test(reason.join())) say(ifWrong);
     throw new UserError(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
   };

@@ -8,7 +8,7 @@ import { UserError } from '../../messages/errors.js';
 import type { Settings } from '../../settings/settings.js';
 import type { GitHubRepository } from '../../workstation/github-cli.js';
 import type { Options } from '../../workstation/options.js';
-import type { Access } from '../access/logins.js';
+import { type Access, directConnections } from '../access/logins.js';
 import type { InitSession } from '../session.js';
 import { ACTION_FORMS, ownAction, PLACEHOLDER_ACTION, parseActionReference } from './action-reference.js';
 import { findOwnRunner } from './existing-workflow.js';
@@ -74,7 +74,7 @@ export async function completeChoices(
   const branch = chosen.branch ?? github?.defaultBranch ?? checkout.defaultBranch();
   if (branch === null) throw new UserError('The default branch is unknown. Name the fleet branch with --branch.');
   const mesh = readMesh(project);
-  const directAddresses = access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host);
+  const directAddresses = directConnections(access.logins).map(({ host }) => host);
   const suggested = suggestNetwork(directAddresses, mesh);
   const passwords = choosePasswords(chosen, project, settings);
   const ownRunner = findOwnRunner(checkout.read(workflowPath) ?? '');

@@ -66,7 +66,8 @@ export async function draftWorkflow(
         `Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`,
       );
       const kept = { ...spec, ...earlier };
-      // The route that was chosen for the replacement says nothing about what a merge does in the user's file.
+      // The route that was chosen for the replacement says nothing about what a merge does in the user's file. If that
+      // file applies, `public` stands in for its route, because init then gives no advice on a network or a runner.
       if ((await findMergeEffect(project.files, project.inputs.inventory)) === 'none') kept.network = 'terminal';
       else if (kept.network === 'terminal') kept.network = 'public';
       return { project, names, access, spec: kept, text: before, isGenerated: false, edits: [] };

@@ -60,7 +60,7 @@ async function grant(lists, questions, files: readonly (string | null)[] = [line
   const workflow = { project: PROJECT, names, text: WORKFLOW, access: { logins } };
   const session = { questions, settings: { parallelism: 1 }, io: {}, progress: { during: (_, work) => work() } };
   const result = await planGrant(session, workflow, store)
-    .then((planned) => grantAccess(session, github, workflow, store, planned).then(() => planned.key))
+    .then((planned) => grantAccess(session, workflow, store, planned).then(() => planned.key))
     .catch((error) => error.message);
   return {
     result,

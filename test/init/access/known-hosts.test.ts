@@ -24,7 +24,7 @@ test.each([
   writeFileSync(join(temp, 'known'), known);
   const workstation = { configFiles: [join(temp, 'config')], knownHostsFile: join(temp, 'known') };
   const connection = { host: 'n1', port, hasExplicitPort: true, user: 'fleet', options: [] };
-  const logins = [{ ...connection, name: 'n1', connection }];
+  const logins = [{ name: 'n1', connection }];
   const session = { io: { temp, workstation }, settings: { sshKnownHosts: given } };
   expect(await updateKnownHosts(session, logins, stored)).toEqual({ text: expected, missing: expected ? [] : logins });
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { headscaleKeyStep, headscalePolicySteps } from '../../../src/init/next-steps/headscale-steps.js';
 import { COLLECTION, projectOf } from '../layouts.js';
 
-const LOGINS = [{ host: 'n1.mesh.example', port: 22, jumps: [] }];
+const LOGINS = [{ connection: { host: 'n1.mesh.example', port: 22 }, jumps: [] }];
 const project = (...settings: string[]) =>
   projectOf(
     '.',

@@ -97,6 +97,10 @@ export function listBlocks(title: string, items: readonly Item[]): readonly Bloc
   return items.length === 0 ? [] : [{ kind: 'list', title, items }];
 }
 
+export function commandBlock(title: string, lines: readonly string[]): PreformattedBlock {
+  return { kind: 'preformatted', isCommand: true, title, lines };
+}
+
 /** The command with which a run continues. `lead` starts the sentence above it, such as `To continue,`. */
 export function retryBlock(
   lead: string,
@@ -105,7 +109,7 @@ export function retryBlock(
 ): PreformattedBlock {
   const { options, withheld } = retry;
   const title = withheld.length === 0 ? `${lead} run:` : `${lead} run this with your ${withheld.join(' and ')}:`;
-  return { kind: 'preformatted', isCommand: true, title, lines: [`${command} ${options}`.trimEnd()] };
+  return commandBlock(title, [`${command} ${options}`.trimEnd()]);
 }
 
 /**

@@ -24,6 +24,10 @@ export interface ReadInputs extends GroupInputs {
   readonly sops?: SopsDecrypter | undefined;
 }
 
+export function playbookDirOf({ playbookDir }: ReadInputs): string | null {
+  return playbookDir == null ? null : normalizePath(playbookDir);
+}
+
 /** A parsed inventory and its clusters. */
 export interface Candidate {
   readonly location: InventorySource;
@@ -56,7 +60,7 @@ export async function scanSources(
   places: readonly InventorySource[],
   areGuesses = false,
 ): Promise<ScanResult> {
-  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
+  const playbookDir = playbookDirOf(inputs);
   const paths = filesToRead(files.entries, places, playbookDir);
   const contents = await files.read(paths);
   const reader = new CommitReader(contents, inputs.vaultPassword, paths, inputs.sops);

@@ -3,9 +3,8 @@
 // beside each one, for the operator to commit.
 
 import type { FrontEnd } from '../commands/invocation/invoke.js';
-import type { CommitFiles } from '../inventory/paths.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
-import { requireTracked, withIgnoredConfigs } from '../inventory-editor/ignored-files.js';
+import { readIgnoredFiles } from '../inventory-editor/ignored-files.js';
 import { inventoryInputs, type Workspace, withWorkspace } from '../inventory-editor/workspace.js';
 import { UserError } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
@@ -28,10 +27,10 @@ export async function runExport(options: Options, { readInput, operator }: Front
 }
 
 async function exportInventory(workspace: Workspace): Promise<void> {
-  const { settings, checkout } = workspace;
+  const { settings, checkout, repository } = workspace;
 
   // 1. Find the inventory's plugins and scripts.
-  const files = await readWorkingTree(workspace);
+  const { files } = await readIgnoredFiles(checkout, await repository.workTree(), settings.inventory);
   const sources = await findSources(checkout, files, settings.inventory, settings.vaultPassword);
 
   // 2. Run each of them through Ansible.
@@ -40,8 +39,7 @@ async function exportInventory(workspace: Workspace): Promise<void> {
   );
 
   // 3. Check that the variables that an export omits change no role.
-  const warnings = await checkOmitted(sources.files, files, exports, inventoryInputs(workspace));
-  for (const warning of warnings) say(warning);
+  say(...(await checkOmitted(sources.files, files, exports, inventoryInputs(workspace))));
 
   // 4. Write the exports that have changed, and print what to do next.
   const edits = exports.filter(({ before, after }) => before !== after);
@@ -51,15 +49,4 @@ async function exportInventory(workspace: Workspace): Promise<void> {
   }
   checkout.write(edits);
   show(await describeNextSteps(checkout, files, sources, edits));
-}
-
-/**
- * The working tree, including any ansible.cfg that git ignores.
- * @throws UserError if git ignores the inventory itself.
- */
-async function readWorkingTree({ settings, checkout, repository }: Workspace): Promise<CommitFiles> {
-  const ignored = checkout.ignoredAnsibleFiles();
-  const files = withIgnoredConfigs(checkout, await repository.workTree(), ignored);
-  await requireTracked(checkout, files, settings.inventory, ignored);
-  return files;
 }

@@ -3,7 +3,7 @@
 
 import { isValueMap, type Value, type ValueMap } from '../inventory/value.js';
 
-export interface ListedGroup {
+interface ListedGroup {
   readonly hosts: readonly string[];
   readonly children: readonly string[];
   readonly vars: ValueMap;

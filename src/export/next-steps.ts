@@ -3,7 +3,7 @@ import { findDumps } from '../inventory/dumps.js';
 import type { CommitFiles } from '../inventory/paths.js';
 import { searchRounds } from '../inventory/search-rounds.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
-import type { Block } from '../report/block.js';
+import { type Block, commandBlock } from '../report/block.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
 import type { Export } from './export-source.js';
@@ -25,7 +25,7 @@ export async function describeNextSteps(
   if (!isFirstExport && edits.length > 0) {
     const paths = edits.map(({ path }) => path);
     blocks.push(
-      commandBlock(checkout, 'See what the export changes, and commit it:', [
+      commandsInRoot(checkout, 'See what the export changes, and commit it:', [
         ownCommand('plan', sources),
         join(['git', 'add', '--', ...paths]),
         join(['git', 'commit', '-m', 'Export the inventory', '--', ...paths]),
@@ -37,9 +37,9 @@ export async function describeNextSteps(
   if (dumps.length > 0) {
     const editInput = sources.named === null ? 'remove its line from' : `write ${sources.named} instead in`;
     const title = `If the export replaces ${formatList(dumps)}, delete ${dumps.length === 1 ? 'that file' : 'those files'}, and ${editInput} any workflow that names it. Commit those edits together with the result of:`;
-    blocks.push(commandBlock(checkout, title, init));
+    blocks.push(commandsInRoot(checkout, title, init));
   } else if (isFirstExport) {
-    blocks.push(commandBlock(checkout, 'Export again whenever the hosts change. Now run:', init));
+    blocks.push(commandsInRoot(checkout, 'Export again whenever the hosts change. Now run:', init));
   }
   return blocks;
 }
@@ -64,7 +64,6 @@ function ownCommand(command: string, { named }: Sources): string {
 }
 
 /** The commands have paths from the repository's root, so they start with a `cd` if the operator is elsewhere. */
-function commandBlock({ root }: Checkout, title: string, commands: readonly string[]): Block {
-  const lines = root === process.cwd() ? commands : [join(['cd', root]), ...commands];
-  return { kind: 'preformatted', isCommand: true, title, lines };
+function commandsInRoot({ root }: Checkout, title: string, commands: readonly string[]): Block {
+  return commandBlock(title, root === process.cwd() ? commands : [join(['cd', root]), ...commands]);
 }

@@ -2,14 +2,15 @@
 // `ansible_user`. An export omits those, so the inventory is read with and without them, in memory, and compared.
 
 import { isDeepStrictEqual } from 'node:util';
+import { playbookDirOf } from '../fleet/inventory-search/candidates.js';
 import type { FindInputs } from '../fleet/read-fleet.js';
 import { declareClusters } from '../fleet/topology/clusters.js';
 import { isReadVariable, VERSION_VARIABLES } from '../fleet/variables.js';
 import { CommitReader } from '../inventory/commit-reader.js';
 import { Inventory } from '../inventory/inventory.js';
-import { type CommitFiles, normalizePath, withExports } from '../inventory/paths.js';
+import { type CommitFiles, withExports } from '../inventory/paths.js';
 import { filesToRead } from '../inventory/variables-files.js';
-import { withFile } from '../inventory-editor/ignored-files.js';
+import { withEdits } from '../inventory-editor/ignored-files.js';
 import { UserError } from '../messages/errors.js';
 import { isRoleVariable } from '../move/role-variables.js';
 import { formatList } from '../text/lists.js';
@@ -36,13 +37,10 @@ export async function checkOmitted(
   exports: readonly Export[],
   inputs: FindInputs,
 ): Promise<readonly string[]> {
-  const treeWith = (textOf: (each: Export) => string): CommitFiles =>
-    exports.reduce((tree, each) => withFile(tree, each.path, textOf(each)), files);
   const isRelevant = (name: string): boolean => EXPORTED.includes(name) || affectsRuns(name);
-  const exportedTree = treeWith(({ after }) => after);
-  const completeTree = treeWith(({ listing }) => formatExport(listing, '', isRelevant));
-  const exported = await readInventory(exportedTree, sources, inputs);
-  const complete = await readInventory(completeTree, sources, inputs);
+  const withOmitted = exports.map(({ path, listing }) => ({ path, after: formatExport(listing, '', isRelevant) }));
+  const exported = await readInventory(withEdits(files, exports), sources, inputs);
+  const complete = await readInventory(withEdits(files, withOmitted), sources, inputs);
 
   const roles = listRoles(complete, inputs);
   const hosts = roles.length > 0 ? roles.map(([name]) => name) : complete.groups.namesOf('all');
@@ -66,7 +64,7 @@ function listRoles(inventory: Inventory, inputs: FindInputs): readonly (readonly
 
 async function readInventory(files: CommitFiles, sources: readonly string[], inputs: FindInputs): Promise<Inventory> {
   const own = withExports(files.entries, sources);
-  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
+  const playbookDir = playbookDirOf(inputs);
   const paths = filesToRead(files.entries, [{ path: '', files: own }], playbookDir);
   const reader = new CommitReader(await files.read(paths), inputs.vaultPassword, paths, inputs.sops);
   return new Inventory(own, reader, playbookDir, [...files.entries.keys()]);

@@ -33,6 +33,11 @@ export class Checkout {
     return this.#output(args)?.trim() ?? null;
   }
 
+  /** The paths that a git command prints; none if it fails. */
+  listPaths(command: string, ...args: readonly string[]): readonly string[] {
+    return this.git(command, '-z', ...args)?.match(/[^\0]+/g) ?? [];
+  }
+
   /** A file as it is in a commit; empty if the commit lacks it. */
   readAt(commit: string, path: string): string {
     return this.#output(['cat-file', 'blob', `${commit}:${path}`]) ?? '';
@@ -82,13 +87,6 @@ export class Checkout {
     return this.git('check-ignore', '--', path) !== null;
   }
 
-  /** The ignored files that Ansible may read: its configuration, and variables. */
-  ignoredAnsibleFiles(): readonly string[] {
-    const patterns = ['**/ansible.cfg', '**/group_vars/**', '**/host_vars/**'].map((each) => `:(glob)${each}`);
-    const list = this.git('ls-files', '--others', '--ignored', '--exclude-standard', '-z', '--', ...patterns);
-    return list?.split('\0').filter((path) => path !== '') ?? [];
-  }
-
   /**
    * The remote `origin` as the GitHub CLI names it: `owner/name`, or `host/owner/name` on another server. Null if it
    * has no such URL. An SSH alias such as `github-work` means GitHub.
@@ -103,9 +101,8 @@ export class Checkout {
 
   /** The files that are new or differ from HEAD. */
   uncommitted(): ReadonlySet<string> {
-    const edited = this.git('diff', '--name-only', '-z', 'HEAD', '--');
-    const added = this.git('ls-files', '--others', '--exclude-standard', '-z');
-    return new Set([edited, added].flatMap((list) => list?.split('\0') ?? []));
+    const edited = this.listPaths('diff', '--name-only', 'HEAD', '--');
+    return new Set([...edited, ...this.listPaths('ls-files', '--others', '--exclude-standard')]);
   }
 
   /** Undefined if the path does not exist, or leads through a symbolic link. */

@@ -5,7 +5,6 @@
 // draft goes on, so that the operator gets instructions for the whole edit.
 
 import { NO_LOCATION } from '../fleet/discovery/discovered-cluster.js';
-import type { Cluster } from '../fleet/fleet.js';
 import { readFleet } from '../fleet/read-fleet.js';
 import { formatAssignment, type Literal } from '../fleet/topology/playbook-checks/rejection.js';
 import { hasCredential } from '../inventory/credentials.js';
@@ -17,7 +16,7 @@ import type { SourceLocation } from '../messages/problem.js';
 import { isCredentialName } from '../text/secret-names.js';
 import type { FileEdit } from './checkout.js';
 import { findGenerated, type WhyGenerated } from './generated-files.js';
-import { withFile } from './ignored-files.js';
+import { withEdits } from './ignored-files.js';
 import type { Project } from './project.js';
 import { isEntryOf } from './text/entries.js';
 import type { Format } from './text/format.js';
@@ -64,11 +63,6 @@ export class Draft {
   /** Whether a file has lost a `#`, as when a removed variable had a comment on its lines. */
   get dropsComment(): boolean {
     return this.edits.some(({ before, after }) => after.split('#').length < (before ?? '').split('#').length);
-  }
-
-  /** The host's cluster in the edited inventory. */
-  clusterOf(host: string): Cluster | undefined {
-    return this.after.fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
   }
 
   /** Sets a variable for one host: where the host sets it, or where other hosts do, or else in the host's entry. */
@@ -184,7 +178,7 @@ export class Draft {
 
   /** Null if the edits have made the inventory unreadable. */
   async #readBack(): Promise<Project | null> {
-    const files = this.edits.reduce((all, { path, after }) => withFile(all, path, after), this.before.files);
+    const files = withEdits(this.before.files, this.edits);
     const { inputs } = this.before;
     const { fleet, inventory: found } = await readFleet(files, inputs, null);
     // Half-way through a move there may be no agent, so discovery finds no cluster and returns no inventory. With a

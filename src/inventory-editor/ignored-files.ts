@@ -7,31 +7,30 @@ import { type CommitFiles, type Entries, type InventorySource, normalizePath } f
 import { configPaths, searchRounds } from '../inventory/search-rounds.js';
 import { filesToRead } from '../inventory/variables-files.js';
 import { UserError } from '../messages/errors.js';
-import type { Checkout } from './checkout.js';
+import type { Checkout, FileEdit } from './checkout.js';
 import { plainSecretWarnings } from './unpublished.js';
 
-/** A view of the tree in which one file is added or replaced. */
-export function withFile(files: CommitFiles, path: string, text: string): CommitFiles {
-  const bytes = Buffer.from(text);
-  // Two trees are compared by their object IDs, so this one must differ from that of any committed file.
-  const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` } as const;
+/** A view of the tree in which these files are added or replaced. */
+export function withEdits(files: CommitFiles, edits: readonly Pick<FileEdit, 'path' | 'after'>[]): CommitFiles {
+  const edited = new Map(edits.map(({ path, after }) => [path, Buffer.from(after)]));
+  const entries = new Map(files.entries);
+  for (const [path, bytes] of edited) {
+    // Two trees are compared by their object IDs, so this one must differ from that of any committed file.
+    const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` } as const;
+    entries.set(path, entry);
+  }
   return {
     commit: files.commit,
-    entries: new Map(files.entries).set(path, entry),
+    entries,
     async read(paths) {
-      const contents = new Map(await files.read(paths.filter((each) => each !== path)));
-      return paths.includes(path) ? contents.set(path, bytes) : contents;
+      const unedited = await files.read(paths.filter((path) => !edited.has(path)));
+      return new Map([...unedited, ...[...edited].filter(([path]) => paths.includes(path))]);
     },
   };
 }
 
 function entriesOf(paths: readonly string[]): Entries {
   return new Map(paths.map((path) => [path, { type: 'file', size: 0 }]));
-}
-
-/** Adds each ansible.cfg among the `ignored` paths to the tree. */
-export function withIgnoredConfigs(checkout: Checkout, files: CommitFiles, ignored: readonly string[]): CommitFiles {
-  return configPaths(entriesOf(ignored)).reduce((all, path) => withFile(all, path, checkout.read(path) ?? ''), files);
 }
 
 /** The ignored variables files that apply to an inventory. */
@@ -46,15 +45,21 @@ export function ignoredVariables(
   return ignored.filter((path) => applying.includes(path) && !entries.has(path) && !isHiddenOrBackup(path));
 }
 
-/** @throws UserError if the inventory that is named, or else configured, is on disk but ignored. */
-export async function requireTracked(
+/**
+ * Returns the tree with every ansible.cfg, and the ignored files that Ansible may read: its configuration, and variables.
+ * @throws UserError if the inventory that is named, or else configured, is on disk but ignored.
+ */
+export async function readIgnoredFiles(
   checkout: Checkout,
-  files: CommitFiles,
+  visible: CommitFiles,
   named: string | null,
-  ignored: readonly string[],
-): Promise<void> {
+): Promise<{ readonly files: CommitFiles; readonly ignored: readonly string[] }> {
+  const patterns = ['**/ansible.cfg', '**/group_vars/**', '**/host_vars/**'].map((each) => `:(glob)${each}`);
+  const ignored = checkout.listPaths('ls-files', '--others', '--ignored', '--exclude-standard', '--', ...patterns);
+  const configs = configPaths(entriesOf(ignored)).map((path) => ({ path, after: checkout.read(path) ?? '' }));
+  const files = withEdits(visible, configs);
   const path = await findIgnoredInventory(checkout, files, named);
-  if (path === undefined) return;
+  if (path === undefined) return { files, ignored };
   const source = { path, files: [checkout.stat(path)?.isDirectory() ? `${path}/hosts` : path] };
   const paths = [path, ...ignoredVariables(files, source, null, ignored)];
   const withoutSecrets = paths.filter((each) => plainSecretWarnings(checkout, [each]).length === 0);

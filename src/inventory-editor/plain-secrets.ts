@@ -1,14 +1,11 @@
 // Finds the lines of a file that look like an unencrypted secret. A name can give one away, as in `k3s_token: abc`, and
 // so can the value, as in `join: tskey-auth-…`. No rule finds every secret, so the other lines still need a reader.
 
+import { anyOf } from '../text/patterns.js';
 import { isSecretName } from '../text/secret-names.js';
-
-const anyOf = (flags: string, ...patterns: readonly RegExp[]): RegExp =>
-  new RegExp(patterns.map(({ source }) => source).join('|'), flags);
 
 /** Text that looks random, but is encrypted or public. */
 const PUBLISHABLE = anyOf(
-  'gm',
   /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/,
   /ENC\[.*?\]|\bage1\w+/, // A value of SOPS, and its recipient.
   /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/,
@@ -16,8 +13,8 @@ const PUBLISHABLE = anyOf(
   /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/,
 );
 
+/** A match stops a commit, so these are narrower than the formats that `redactSecrets` masks in a log. */
 const SECRET_FORMAT = anyOf(
-  '',
   /\bK10\w+::|\b[th]skey-\w/, // A token of k3s, Tailscale or Headscale.
   /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, // A bootstrap token.
   /:\/\/[^\s/:@]*:[^\s/@{$]+@/, // A URL with a password.
@@ -32,12 +29,14 @@ const FURTHER_NAME = /(?:passwords|tokens|_pat|psk)$/i;
 const DESCRIBING_NAME = /(?:_ttl|length|_name|timeout|lifetime|pull_?secret|existing_?secret|pub(?:lic)?_?key)$/i;
 
 /** The start of a value that is empty, a template, a path, a switch, or a permission of a workflow. */
-const HARMLESS_VALUE = anyOf(
+const HARMLESS_VALUE = new RegExp(
+  anyOf(
+    /^(?:["']{2})?(?:\s*# |[\s,}]*$)/,
+    /^["']?\$?\{[{%](?!.*\bdefault\(["']\w)/,
+    /^["']?~?\/\w*[./]/,
+    /^(?:true|false|yes|no|null|write)\s*$/,
+  ),
   'i',
-  /^(?:["']{2})?(?:\s*# |[\s,}]*$)/,
-  /^["']?\$?\{[{%](?!.*\bdefault\(["']\w)/,
-  /^["']?~?\/\w*[./]/,
-  /^(?:true|false|yes|no|null|write)\s*$/,
 );
 
 /** A comment that goes on after the colon, as in `# The token: see the vault`. */
@@ -47,7 +46,7 @@ const PROSE = /^\s*[#;] *\w+ .*: \w+ \w+/;
 export function findPlainSecrets(text: string): readonly (string | null)[] {
   // In YAML, a value may continue on the lines that are indented further than its key.
   let open: { readonly name: string; readonly indent: number } | null = null;
-  const lines = text.replace(PUBLISHABLE, (match) => match.replace(/[^\n]/g, '')).split('\n');
+  const lines = text.replace(new RegExp(PUBLISHABLE, 'gm'), (match) => match.replace(/[^\n]/g, '')).split('\n');
   return lines.map((line) => {
     const indent = line.search(/\S/);
     if (indent < 0) return null;
@@ -60,7 +59,7 @@ export function findPlainSecrets(text: string): readonly (string | null)[] {
       if (/^(?:[|>][+-]?)?\s*$/.test(value)) open = { name, indent: match.index };
       else if (!HARMLESS_VALUE.test(value)) return name;
     }
-    return SECRET_FORMAT.test(line) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
+    return line.match(SECRET_FORMAT) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
   });
 }
 

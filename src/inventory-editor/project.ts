@@ -1,11 +1,12 @@
 // Reads the working tree that `init` and `move` edit: its inventory, the clusters in it, and what it takes to decrypt
 // it.
 
-import type { Fleet } from '../fleet/fleet.js';
+import type { Cluster, Fleet } from '../fleet/fleet.js';
+import { playbookDirOf } from '../fleet/inventory-search/candidates.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
 import type { Repository } from '../git/repository.js';
 import type { Inventory } from '../inventory/inventory.js';
-import { type CommitFiles, type InventorySource, inventoryAt, normalizePath } from '../inventory/paths.js';
+import { type CommitFiles, type InventorySource, inventoryAt } from '../inventory/paths.js';
 import { configPaths, searchRounds } from '../inventory/search-rounds.js';
 import type { SopsResult } from '../inventory/sops.js';
 import { type Audience, Confidential } from '../loading/secrets/confidential.js';
@@ -13,7 +14,7 @@ import { UserError } from '../messages/errors.js';
 import { describeCodeReference } from '../messages/manual.js';
 import { withLocation } from '../messages/problem.js';
 import type { Checkout } from './checkout.js';
-import { ignoredVariables, requireTracked, withIgnoredConfigs } from './ignored-files.js';
+import { ignoredVariables, readIgnoredFiles } from './ignored-files.js';
 import { type SopsUse, sopsUse } from './sops-use.js';
 
 /** A working tree with a valid inventory. */
@@ -41,9 +42,7 @@ export async function readProject(
   inputs: FindInputs,
   audience: Audience = 'others',
 ): Promise<Project> {
-  const ignored = checkout.ignoredAnsibleFiles();
-  const files = withIgnoredConfigs(checkout, visible, ignored);
-  await requireTracked(checkout, files, inputs.inventory, ignored);
+  const { files, ignored } = await readIgnoredFiles(checkout, visible, inputs.inventory);
 
   const { reading, usedSops } = await readAndWatchSops(files, inputs);
   const { fleet } = reading;
@@ -60,7 +59,6 @@ export async function readProject(
   // An ignored ansible.cfg matters only if it merges several sources. Otherwise a workflow can name the inventory.
   const ignoredConfigs =
     merged === undefined ? [] : configPaths(files.entries).filter((each) => ignored.includes(each));
-  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
   return {
     checkout,
     files,
@@ -70,7 +68,7 @@ export async function readProject(
     fleet,
     needsVault: hasOtherTopology(withoutVault),
     sops: sopsUse(reading, withoutSops, hasOtherTopology(withoutSops)),
-    ignored: [...ignoredConfigs, ...ignoredVariables(files, source, playbookDir, ignored)],
+    ignored: [...ignoredConfigs, ...ignoredVariables(files, source, playbookDirOf(inputs), ignored)],
   };
 }
 
@@ -121,6 +119,10 @@ async function findMergedSource(
   return configured.find((each) => each.path === first.path && each.files.length > first.files.length);
 }
 
+export function clusterOf({ fleet }: Project, host: string): Cluster | undefined {
+  return fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
+}
+
 /** The inputs of a later run, which finds the roles through the pins. */
 export function withoutGroupOptions(inputs: FindInputs): FindInputs {
   return { ...inputs, serverGroups: [], agentGroups: [], layout: 'auto' };
@@ -133,9 +135,10 @@ export async function readCommitted({ files, inputs }: Project, repository: Repo
 
 /** The project as it will be read once a pin leaves these hosts out. */
 export function withoutHosts(project: Project, names: readonly string[]): Project {
+  if (names.length === 0) return project;
   const clusters = project.fleet.clusters.map((cluster) => ({
     ...cluster,
-    ...(names.length > 0 && { discoverySummary: '' }),
+    discoverySummary: '',
     hosts: cluster.hosts.filter(({ name }) => !names.includes(name)),
   }));
   return { ...project, fleet: { ...project.fleet, clusters } };

@@ -9,7 +9,6 @@ const NOT_SEARCHED = ['md', 'markdown', 'rst', 'adoc', 'svg', 'drawio', 'excalid
 export function trackedFilesWith(checkout: Checkout, words: readonly string[]): readonly string[] {
   if (words.length === 0) return [];
   const patterns = words.flatMap((word) => ['-e', word]);
-  const options = ['--files-with-matches', '--null', '--no-color', '-I', '--ignore-case', '--word-regexp', '-F'];
-  const list = checkout.git('grep', ...options, ...patterns, '--', ...NOT_SEARCHED);
-  return list?.split('\0').filter((path) => path !== '') ?? [];
+  const options = ['--files-with-matches', '--no-color', '-I', '--ignore-case', '--word-regexp', '-F'];
+  return checkout.listPaths('grep', ...options, ...patterns, '--', ...NOT_SEARCHED);
 }

@@ -43,8 +43,8 @@ export function listUnpushed(checkout: Checkout): readonly Change[] {
   return commits.flatMap((commit) => {
     const message = checkout.git('log', '-1', '--no-show-signature', '--format=%B', commit) ?? '';
     // For a merge, -c lists only the files that differ from every parent.
-    const paths = checkout.git('diff-tree', '-r', '-c', '--root', '--no-commit-id', '--name-only', '-z', commit);
-    const files = (paths?.match(/[^\0]+/g) ?? []).map((path) => ({
+    const paths = checkout.listPaths('diff-tree', '-r', '-c', '--root', '--no-commit-id', '--name-only', commit);
+    const files = paths.map((path) => ({
       path,
       commit,
       before: checkout.readAt(`${commit}^`, path),

@@ -4,13 +4,11 @@ import { credentialIn } from '../inventory/credentials.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { quoteCommands } from '../operations/remedy.js';
-import type { Block } from '../report/block.js';
-import { textBlocks } from '../report/block.js';
+import { type Block, textBlocks } from '../report/block.js';
 import { isCredentialName } from '../text/secret-names.js';
 import { groupWarnings } from './group-warnings.js';
 import { inheritanceWarnings } from './keep-settings.js';
-import type { Move } from './request.js';
-import { hostIn } from './request.js';
+import { hostIn, type Move } from './request.js';
 
 /** A paragraph with these lines, or no block if there are none. */
 export function text(...lines: readonly string[]): readonly Block[] {
@@ -22,7 +20,10 @@ export function diffBlocks({ edits }: Draft): readonly Block[] {
   return edits.flatMap((edit) => editBlocks(edit, withoutCredentials));
 }
 
-/** Cuts each line off where a credential starts: `n3 ansible_password=x` becomes `n3 ansible_password=…`. */
+/**
+ * Cuts each line off where a credential starts: `n3 ansible_password=x` becomes `n3 ansible_password=…`.
+ * `withoutPlainSecrets` would hide the whole line, and with it the host that moves.
+ */
 function withoutCredentials(lines: readonly string[]): readonly string[] {
   // In YAML, the value of a credential may continue on lines that are indented further than its key.
   let credentialIndent: number | null = null;

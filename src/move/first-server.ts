@@ -14,6 +14,7 @@ import { PREFIX } from '../fleet/variables.js';
 import { type Inventory, isOwn } from '../inventory/inventory.js';
 import type { Value } from '../inventory/value.js';
 import type { Draft } from '../inventory-editor/draft.js';
+import { clusterOf } from '../inventory-editor/project.js';
 import { relocate } from './relocate.js';
 import { hostIn, type Move } from './request.js';
 import { listedIn } from './role-groups.js';
@@ -90,7 +91,7 @@ function ownValueOf(inventory: Inventory, host: string, name: string): Value | u
 /** Where the order of the hosts selects the first server, the new server must not come before the survivor. */
 export async function keepSurvivorFirst(draft: Draft, { to, first, cluster }: Move): Promise<void> {
   const survivor = hostIn(cluster, first);
-  if (first === to || survivor === undefined || draft.clusterOf(to)?.bootstrap !== to) return;
+  if (first === to || survivor === undefined || clusterOf(draft.after, to)?.bootstrap !== to) return;
   // If the playbook has a variable for the first server, the order can stay.
   if (toolOf(survivor).bootstrapVariable !== null) return draft.set(first, BOOTSTRAP, true);
 
@@ -146,7 +147,7 @@ export async function repointEndpoint(draft: Draft, move: Move): Promise<void> {
  * `first`. Undefined if `first` has none, or if it is encrypted and so must not be copied.
  */
 function findMatchingAddress(draft: Draft, { from, first, cluster }: Move, address: string): string | undefined {
-  const [oldServer, survivor] = [hostIn(cluster, from), hostIn(draft.clusterOf(first), first)];
+  const [oldServer, survivor] = [hostIn(cluster, from), hostIn(clusterOf(draft.after, first), first)];
   const [variable] = Object.entries(oldServer?.otherAddresses ?? {}).find(([, each]) => each === address) ?? [];
   if (variable === undefined || oldServer?.address === address) return survivor?.address ?? first;
   return draft.after.inventory.resolve(first, variable)?.isConfidential

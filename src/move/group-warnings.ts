@@ -3,18 +3,13 @@
 
 import { isK3sName, parseRoleGroupName } from '../fleet/discovery/group-names.js';
 import { type Role, withArticle } from '../fleet/fleet.js';
-import type { Inventory } from '../inventory/inventory.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { hostIn, type Move } from './request.js';
-import { generalRoleOf, pinnedGroups } from './role-groups.js';
+import { generalRoleOf, groupsOf, pinnedGroups } from './role-groups.js';
 
 /** What the operator has to decide about the groups of the two hosts. */
 export function groupWarnings(draft: Draft, move: Move): readonly string[] {
   return move.isDeclared ? [] : [...uneditedRoleGroups(draft, move), ...otherAgentGroups(draft, move)];
-}
-
-function groupsOf({ groups }: Inventory, host: string): readonly string[] {
-  return groups.chainOf(host).map(({ name }) => name);
 }
 
 /** Warns about each group that still has one of the hosts, although its name and members suggest the old role. */

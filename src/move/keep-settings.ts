@@ -12,7 +12,7 @@ import type { Project } from '../inventory-editor/project.js';
 import { locationOf } from '../messages/problem.js';
 import { formatList } from '../text/lists.js';
 import { isCredentialName } from '../text/secret-names.js';
-import { generalRoleOf, groupOfFile } from './role-groups.js';
+import { generalRoleOf, groupOfFile, groupsOf } from './role-groups.js';
 import { isRoleVariable } from './role-variables.js';
 import { changedIgnoredFiles } from './unread-files.js';
 
@@ -116,7 +116,7 @@ export function inheritanceWarnings(draft: Draft, host: string): readonly string
 
 /** The variables and ignored files of the groups that the host has in `inventory`, but not in `other`. */
 function listInheritedOnlyIn(inventory: Inventory, other: Inventory, draft: Draft, host: string): readonly string[] {
-  const groupsInOther = new Set(['all', ...other.groups.chainOf(host).map(({ name }) => name)]);
+  const groupsInOther = new Set(['all', ...groupsOf(other, host)]);
   const inherited: string[] = [];
   for (const name of inventory.namesOf(host)) {
     if (MACHINE_VARIABLE.test(name) || isRoleVariable(name)) continue;

@@ -18,17 +18,15 @@ import { withCodeReference } from '../report/formats/code-reference.js';
 import { withLegend } from '../report/formats/legend.js';
 import type { RunReport } from '../report/run-report.js';
 import { computeVerdict } from '../report/verdict.js';
-import type { Settings } from '../settings/settings.js';
-import { readSettings } from '../settings/settings.js';
+import { readSettings, type Settings } from '../settings/settings.js';
 import { show } from '../terminal/print.js';
 import type { GivenOptions, Options } from '../workstation/options.js';
 import { adviseAdoption, diffBlocks, manualEdit, nothingToEdit, text, warningBlocks } from './display.js';
 import { draftMove } from './draft-move.js';
 import { readHistory } from './history.js';
-import { adoptionCommands, nextCommands, planCommit } from './next-commands.js';
+import { adoptionCommands, nextCommands, reviewCommit } from './next-commands.js';
 import { referenceBlocks } from './references.js';
-import type { Request } from './request.js';
-import { resolveMove } from './request.js';
+import { type Request, resolveMove } from './request.js';
 import { MissingVaultPassword } from './unread-files.js';
 
 const ADOPT_FIRST = [
@@ -106,7 +104,7 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
   ];
   if (/^true$/i.test(frontEnd.readInput('dry-run'))) {
     const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move)];
-    const { review } = await planCommit(draft, move);
+    const { review } = await reviewCommit(draft, move);
     showMasked(preview, review, text('This was a dry run. Nothing was written.', ...prerequisite));
     return 0;
   }

@@ -5,13 +5,13 @@ import type { Checkout } from '../inventory-editor/checkout.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
 import { listUncommitted, listUnpushed, reviewChanges } from '../inventory-editor/unpublished.js';
-import type { Block } from '../report/block.js';
+import { type Block, commandBlock } from '../report/block.js';
 import type { MergeEffect } from '../report/run-report.js';
 import { formatList } from '../text/lists.js';
 import { adviseAdoption, text } from './display.js';
 import type { Move } from './request.js';
 
-interface Commit {
+interface CommitReview {
   readonly files: readonly string[];
   readonly editedEarlier: readonly string[];
   readonly mergeEffect: MergeEffect | null;
@@ -23,7 +23,7 @@ interface Commit {
 }
 
 /** It must be called before the edit is written. */
-export async function planCommit({ before, edits }: Draft, move: Move): Promise<Commit> {
+export async function reviewCommit({ before, edits }: Draft, move: Move): Promise<CommitReview> {
   const { checkout } = before;
   const written = edits.map(({ path }) => path);
   const editedEarlier = findUncommittedInventoryFiles(before, move, written);
@@ -50,7 +50,7 @@ export async function nextCommands(
   applyCommand: string,
 ): Promise<readonly Block[]> {
   const { checkout } = draft.before;
-  const { files, editedEarlier, mergeEffect, pushes, isRefused, review } = await planCommit(draft, move);
+  const { files, editedEarlier, mergeEffect, pushes, isRefused, review } = await reviewCommit(draft, move);
   const written = draft.edits.map(({ path }) => path);
   const notes = [...text(...describeEdit(move, written, editedEarlier)), ...review];
   if (isRefused) {
@@ -163,8 +163,4 @@ function pullRequestCommands(
   const create = join(words);
   lines.push(checkout.containsWorkingDirectory ? create : `(${join(['cd', checkout.root])} && ${create})`);
   return lines;
-}
-
-function commandBlock(title: string, lines: readonly string[]): Block {
-  return { kind: 'preformatted', isCommand: true, title, lines };
 }

@@ -5,7 +5,7 @@ import { listHostAliases, mentions } from '../fleet/host-aliases.js';
 import { LOST_HOSTS } from '../fleet/variables.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { trackedFilesWith } from '../inventory-editor/search.js';
-import type { Block } from '../report/block.js';
+import { type Block, commandBlock } from '../report/block.js';
 import { count } from '../text/sentences.js';
 import { hostIn, type Move } from './request.js';
 
@@ -38,7 +38,7 @@ export function referenceBlocks(draft: Draft, { from, cluster }: Move, reported:
   if (found.length <= MAX_FILES) return [list];
   const search = checkout.gitCommand('grep', '-inwF', ...aliases.flatMap((alias) => ['-e', alias]), '--', ':/');
   const more = `The list omits ${count(found.length - MAX_FILES, 'more file')}. To see every line, run:`;
-  return [list, { kind: 'preformatted', isCommand: true, title: more, lines: [search] }];
+  return [list, commandBlock(more, [search])];
 }
 
 /** True for `host_vars/HOST`, with or without an ending such as `.yml`, and for the files in that directory. */

@@ -6,7 +6,7 @@
 
 import { countInLostHosts } from '../fleet/diff/lost-hosts.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
-import type { Project } from '../inventory-editor/project.js';
+import { clusterOf, type Project } from '../inventory-editor/project.js';
 import { UserError } from '../messages/errors.js';
 import { manualLink } from '../messages/manual.js';
 import { quoteCommands } from '../operations/remedy.js';
@@ -34,8 +34,8 @@ export interface Move extends Request {
 /** @throws UserError unless the operands are, or were, a server and an agent of one cluster. */
 export async function resolveMove(project: Project, request: Request, history: History): Promise<Move> {
   const { from, to, isLost } = request;
-  const clusterOfFrom = findClusterOf(project, from);
-  const cluster = findClusterOf(project, to);
+  const clusterOfFrom = clusterOf(project, from);
+  const cluster = clusterOf(project, to);
   if (cluster === undefined) throw unknownHostError(project, to, 'agent', clusterOfFrom);
   if (clusterOfFrom !== undefined && clusterOfFrom !== cluster) {
     const choices = describeChoices([clusterOfFrom], 'agent');
@@ -64,10 +64,6 @@ export async function resolveMove(project: Project, request: Request, history: H
     );
   const addsLostHost = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
   return { ...request, cluster, isDeclared: isToServer, addsLostHost, first: first?.name ?? to };
-}
-
-function findClusterOf({ fleet }: Project, host: string): Cluster | undefined {
-  return fleet.clusters.find((cluster) => hostIn(cluster, host));
 }
 
 /** Prefers the current bootstrap server, and then a server that the inventory does not mark as a joining one. */

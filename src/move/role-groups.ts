@@ -15,6 +15,11 @@ export function listedIn({ groups }: Inventory, group: string): readonly string[
   return [...(groups.get(group)?.hosts.keys() ?? [])];
 }
 
+/** The groups that have a host, directly or through a child. */
+export function groupsOf({ groups }: Inventory, host: string): readonly string[] {
+  return groups.chainOf(host).map(({ name }) => name);
+}
+
 /** The groups that the cluster's pin names for a role. With `agents: auto`, they are those that discovery finds. */
 export function pinnedGroups(inventory: Inventory, cluster: Cluster, role: Role): readonly string[] {
   const pin = cluster.groups ?? {};

@@ -10,7 +10,7 @@ import { UserError } from '../messages/errors.js';
 import { locationOf } from '../messages/problem.js';
 import { formatList } from '../text/lists.js';
 import type { Move } from './request.js';
-import { groupOfFile } from './role-groups.js';
+import { groupOfFile, groupsOf } from './role-groups.js';
 
 /** @throws UserError if a moved host would gain or lose a file that could not be decrypted. */
 export function requireDecrypted({ before, after }: Draft, moved: readonly string[]): void {
@@ -47,10 +47,9 @@ export class MissingVaultPassword extends UserError {}
 
 /** The variables files that git ignores, and that apply to a host only before the edit, or only after it. */
 export function changedIgnoredFiles({ before, after }: Draft, host: string): readonly string[] {
-  const isInGroup = ({ groups }: Inventory, group: string | undefined): boolean =>
-    groups.chainOf(host).some(({ name }) => name === group);
+  const [earlier, later] = [groupsOf(before.inventory, host), groupsOf(after.inventory, host)];
   return before.ignored.filter((file) => {
-    const group = groupOfFile(file);
-    return isInGroup(before.inventory, group) !== isInGroup(after.inventory, group);
+    const group = groupOfFile(file) ?? '';
+    return earlier.includes(group) !== later.includes(group);
   });
 }

@@ -3,11 +3,12 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { hasSameAccess } from '../fleet/diff/compare-clusters.js';
-import { type Fleet, type Host, withArticle } from '../fleet/fleet.js';
+import { allHosts, type Fleet, type Host, withArticle } from '../fleet/fleet.js';
 import { ENDPOINT_VARIABLES, LOST_HOSTS } from '../fleet/variables.js';
 import { isOwn } from '../inventory/inventory.js';
 import { type ChangedVariable, changedVariables } from '../inventory-editor/changed-variables.js';
 import type { Draft } from '../inventory-editor/draft.js';
+import { clusterOf } from '../inventory-editor/project.js';
 import type { Warning } from '../messages/problem.js';
 import { isFirstServerFlag } from './first-server.js';
 import type { Move } from './request.js';
@@ -16,7 +17,7 @@ import { isRoleVariable } from './role-variables.js';
 /** One sentence for each difference from the request. `moved` are the hosts that changed groups. */
 export function unwantedEffects(draft: Draft, move: Move, moved: readonly string[]): readonly string[] {
   const { from, to, first, addsLostHost, isDeclared } = move;
-  const cluster = draft.clusterOf(to);
+  const cluster = clusterOf(draft.after, to);
   const isRejection = ({ code }: Warning): boolean => code === 'collection-rejects';
   // A playbook that fails already is no reason to hold up the move.
   const wasRejected = move.cluster.warnings.some(isRejection);
@@ -55,8 +56,8 @@ function hostEffects({ before, after }: Draft, { from, to }: Move): readonly str
   return effects;
 }
 
-function hostsOf({ clusters }: Fleet): ReadonlyMap<string, Host> {
-  return new Map(clusters.flatMap(({ hosts }) => hosts.map((host) => [host.name, host])));
+function hostsOf(fleet: Fleet): ReadonlyMap<string, Host> {
+  return new Map(allHosts(fleet).map((host) => [host.name, host]));
 }
 
 function variableEffects(

@@ -8,6 +8,7 @@
 //
 // A host chooses the text, so every pattern must take linear time. See `firstOccurrence`.
 
+import { anyOf } from '../../text/patterns.js';
 import { isSecretName, MIN_SECRET_LENGTH } from '../../text/secret-names.js';
 
 const MASK = '***';
@@ -99,16 +100,12 @@ function firstOccurrence(phrase: string, character = '.'): string {
   return `${phrase}(?<!${repeatedPhrase})`;
 }
 
-function anyOf(...patterns: readonly string[]): string {
-  return patterns.join('|');
-}
-
 // --- Parser errors. Compose and YAML parsers quote the text that they could not read, which may hold the token.
 
 /** The errors that Compose reports for a malformed `.env`. */
 const ENV_SYNTAX_ERROR = new RegExp(
   anyOf(
-    /unterminated quoted value/.source,
+    /unterminated quoted value/,
     `${firstOccurrence('unexpected character ')}.* in variable name`,
     'key cannot contain',
     'invalid template',
@@ -138,12 +135,12 @@ const UNSET_VARIABLE_WARNING = new RegExp(
 );
 /** The errors of the YAML parser and of Compose's schema that are followed by a key or a value of the file. */
 const YAML_ERROR = anyOf(
-  /yaml: (?:unknown anchor|cannot decode|invalid map key)/.source,
-  /cannot unmarshal !!\w+/.source,
-  /mapping key/.source,
-  /non-string key/.source,
-  /additional propert(?:y|ies)/.source,
-  /invalid (?:spec|containerPort|hostPort):/.source,
+  /yaml: (?:unknown anchor|cannot decode|invalid map key)/,
+  /cannot unmarshal !!\w+/,
+  /mapping key/,
+  /non-string key/,
+  /additional propert(?:y|ies)/,
+  /invalid (?:spec|containerPort|hostPort):/,
 );
 const YAML_ERROR_WITH_SOURCE = new RegExp(`(${YAML_ERROR}) .*`, 'gi');
 
@@ -188,7 +185,7 @@ const SECRET_LABEL = anyOf(
   // `--agent-token `, but not the word "token " in a sentence.
   `${SECRET_WORD} ${WAS_AN_OPTION}`,
   // The scheme of an HTTP Authorization header, but not the words "bearer token" or "basic auth".
-  /\b(?:Bearer|Basic) (?!(?:token|auth)\b)/.source,
+  /\b(?:Bearer|Basic) (?!(?:token|auth)\b)/,
 );
 /** In `cat: /srv/token: No such file or directory`, the label is followed by an error and not by a secret. */
 const FILE_ERROR = /no such file|permission denied|no space left|read-only file system|is a directory/.source;
@@ -199,12 +196,12 @@ const FILE_ERROR = /no such file|permission denied|no space left|read-only file 
 const WRAPPED_ERROR = /(?<=\b(?:failed|unable) to(?: [a-z]{1,20}){2,5}: )(?:(?:[a-z]+|x509):? |https?:\/\/)/.source;
 const SECRET_VALUE = anyOf(
   // A value in double or single quotes.
-  /\\?"[^"\n]*"/.source,
-  /'[^'\n]*'/.source,
+  /\\?"[^"\n]*"/,
+  /'[^'\n]*'/,
   // A quote that is never closed hides the rest of the line.
-  /\\?["'].*/.source,
+  /\\?["'].*/,
   // One unquoted word.
-  /\S+/.source,
+  /\S+/,
 );
 /** Captures the label, and matches the value after it. */
 const LABELLED_SECRET = new RegExp(`(${SECRET_LABEL})(?!${FILE_ERROR}|${WRAPPED_ERROR})(?:${SECRET_VALUE})`, 'gi');

@@ -31,14 +31,8 @@ export interface KeyOutcome {
   readonly isVerified: boolean;
   readonly isChanged: boolean;
   readonly problem: string | null;
-  /** What a login without an edit has found. */
-  readonly tagged: readonly TaggedKey[];
-}
-
-/** A line that init has written, for any repository. */
-export interface TaggedKey {
-  readonly key: string;
-  readonly tag: string;
+  /** The lines that init has written, for any repository. Only a login without an edit reads them. */
+  readonly tagged: readonly { readonly key: string; readonly tag: string }[];
 }
 
 /** The comment that marks the line of one repository and inventory. `--remove` looks for it, so its format is fixed. */

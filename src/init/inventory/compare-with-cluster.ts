@@ -11,7 +11,7 @@ import { readFleet } from '../../fleet/read-fleet.js';
 import { PINS } from '../../fleet/variables.js';
 import { localRun } from '../../github/events.js';
 import type { FileEdit } from '../../inventory-editor/checkout.js';
-import { withFile } from '../../inventory-editor/ignored-files.js';
+import { withEdits } from '../../inventory-editor/ignored-files.js';
 import type { Project } from '../../inventory-editor/project.js';
 import { withWorkTree } from '../../inventory-editor/workspace.js';
 import { UserError } from '../../messages/errors.js';
@@ -46,8 +46,7 @@ export async function offerComparison(
   // may name here, and it reads the pending edit.
   const settings = { ...session.settings, inventory: project.inputs.inventory };
   let { repository } = session;
-  if (pendingEdit !== null)
-    repository = withWorkTree(repository, withFile(project.files, pendingEdit.path, pendingEdit.after));
+  if (pendingEdit !== null) repository = withWorkTree(repository, withEdits(project.files, [pendingEdit]));
   return cancelOnInterrupt(async (signal) => {
     const context = await createContext(settings, localRun(settings), { ...session.io, signal }, repository);
     return compareWithCluster(context, session.progress, offeredAddress);

@@ -1,9 +1,9 @@
 import { oldVersionWarnings } from '../../fleet/diff/version-edits.js';
-import type { Cluster } from '../../fleet/fleet.js';
+import { allHosts, type Cluster } from '../../fleet/fleet.js';
 import { DATASTORE, isSqliteAssumed } from '../../fleet/topology/assumptions.js';
 import type { Project } from '../../inventory-editor/project.js';
 import type { Warning } from '../../messages/problem.js';
-import type { Block } from '../../report/block.js';
+import type { Block, Line } from '../../report/block.js';
 import { groupFindings } from '../../report/group-findings.js';
 import { describeDatastore, describeJoinUrls, listAgentNames } from '../../report/sections/topology.js';
 
@@ -14,8 +14,8 @@ import { describeDatastore, describeJoinUrls, listAgentNames } from '../../repor
  */
 export function discoveryBlocks(
   project: Project,
-  offersEndpoint = false,
-  others: readonly string[] = [],
+  offersEndpoint: boolean,
+  others: readonly string[],
 ): readonly Block[] {
   const paragraphs = [
     describeInventory(project, others),
@@ -24,10 +24,11 @@ export function discoveryBlocks(
   return paragraphs.map((lines) => ({ kind: 'text', lines }));
 }
 
-type Lines = Extract<Block, { readonly kind: 'text' }>['lines'];
-
-function describeInventory({ fleet, inventory, source, inputs, ignored }: Project, others: readonly string[]): Lines {
-  const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+function describeInventory(
+  { fleet, inventory, source, inputs, ignored }: Project,
+  others: readonly string[],
+): readonly Line[] {
+  const nodes = new Set(allHosts(fleet).map(({ name }) => name));
   const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
   const lines = [`Inventory: ${listAll(source.files)}`, `Ignored hosts: ${listAll(otherHosts)}`];
   if (others.length > 0) lines.push(`Other inventories with a k3s cluster (select one with -i): ${listAll(others)}`);
@@ -44,7 +45,7 @@ function describeInventory({ fleet, inventory, source, inputs, ignored }: Projec
   return lines;
 }
 
-function describeCluster(cluster: Cluster, offersEndpoint: boolean): Lines {
+function describeCluster(cluster: Cluster, offersEndpoint: boolean): readonly Line[] {
   const lines = [
     `Cluster: ${cluster.name}`,
     `Servers: ${listAll(cluster.servers)}`,

@@ -12,7 +12,7 @@ import { PINS } from '../../fleet/variables.js';
 import { inventoryAt, isExample } from '../../inventory/paths.js';
 import type { FileEdit } from '../../inventory-editor/checkout.js';
 import { filesWithVariables } from '../../inventory-editor/group-all.js';
-import { withFile } from '../../inventory-editor/ignored-files.js';
+import { withEdits } from '../../inventory-editor/ignored-files.js';
 import { type Project, withoutGroupOptions } from '../../inventory-editor/project.js';
 import { UserError } from '../../messages/errors.js';
 import { bareOptionValue } from '../../messages/option-names.js';
@@ -57,7 +57,7 @@ export async function selectionBlocks(
 ): Promise<readonly Block[]> {
   const { files, inputs, fleet, source } = project;
   if (inputs.inventory === null) return [];
-  const edited = edits.reduce((all, { path, after }) => withFile(all, path, after), files);
+  const edited = withEdits(files, edits);
   const later = await readFleet(edited, { ...withoutGroupOptions(inputs), inventory: null }, null);
   const selected = later.fleet.inventory === null ? null : inventoryAt(edited.entries, later.fleet.inventory);
   const isSelected = selected?.files.join() === source.files.join();

@@ -61,7 +61,7 @@ export async function protectCommittedPins(project: Project, repository: Reposit
 }
 
 /** What takes back an earlier init that chose another inventory. */
-export interface Correction {
+interface Correction {
   /** The path of that inventory. */
   readonly inventory: string;
   readonly edits: readonly FileEdit[];

@@ -162,7 +162,7 @@ export function willRollOut(project: Project, { settings }: Cluster): boolean {
   return settings?.rollsOut === true || !declaresRollout(project);
 }
 
-/** A host with a list of its own would not see one for the group all, so `nextSteps` asks the user to extend it. */
+/** A host with a list of its own would not see one for the group all, so `composeFileSteps` asks the user to extend it. */
 function lacksComposeFiles(host: Host): boolean {
   return losesOverride(host) && !host.sources.has(COMPOSE_FILES);
 }

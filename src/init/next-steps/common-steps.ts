@@ -1,7 +1,7 @@
 // The steps that init leaves to the user, as far as they are the same with and without a workflow.
 
 import { quote } from 'shlex';
-import type { Cluster } from '../../fleet/fleet.js';
+import { allHosts, type Cluster } from '../../fleet/fleet.js';
 import {
   adviseManualRestart,
   explainManualRestart,
@@ -35,7 +35,7 @@ export function directorySteps({ checkout: { root } }: Project): readonly Step[]
 
 /** The user's own lists of Compose files that lack fleet-role's. init only adds variables, so the user edits these. */
 export function listsToExtend({ fleet }: Project): ReturnType<typeof overrideEdits> {
-  return overrideEdits(fleet.clusters.flatMap(({ hosts }) => hosts)).filter(({ kind }) => kind === 'extend');
+  return overrideEdits(allHosts(fleet)).filter(({ kind }) => kind === 'extend');
 }
 
 export function composeFileSteps(project: Project): readonly Step[] {

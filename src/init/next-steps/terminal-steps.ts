@@ -3,8 +3,7 @@ import { join } from 'shlex';
 import { ENABLED } from '../../fleet/variables.js';
 import type { Project } from '../../inventory-editor/project.js';
 import { formatList } from '../../text/lists.js';
-import type { Options } from '../../workstation/options.js';
-import { isRepeatable, listPasswordPrompts, PATH_OPTIONS } from '../../workstation/options.js';
+import { isRepeatable, listPasswordPrompts, type Options, PATH_OPTIONS } from '../../workstation/options.js';
 import { clustersLeftOff } from '../inventory/variables.js';
 import { type Commit, refusalSteps } from '../pull-request/commit.js';
 import {

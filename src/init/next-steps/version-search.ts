@@ -8,8 +8,9 @@
 import { basename } from 'node:path';
 import { isMap, isScalar, isSeq } from 'yaml';
 import { allHosts } from '../../fleet/fleet.js';
+import { playbookDirOf } from '../../fleet/inventory-search/candidates.js';
 import { VERSION_VARIABLES } from '../../fleet/variables.js';
-import { isExample, joinPath, normalizePath } from '../../inventory/paths.js';
+import { isExample, joinPath } from '../../inventory/paths.js';
 import { Budget, InventoryParseError } from '../../inventory/value.js';
 import { filesToRead, otherVariablesFolders, variablesFiles } from '../../inventory/variables-files.js';
 import { type Pair, Yaml, type YamlNode } from '../../inventory/yaml.js';
@@ -110,8 +111,7 @@ function readFilesWith({ checkout, files }: Project, words: readonly string[]): 
 /** Returns a function that gives the origin of a file's variables, or null if no playbook seems to load them. */
 function classifyVariablesFiles(project: Project, nodeNames: ReadonlySet<string>): (file: string) => Origin | null {
   const { files, source, inputs } = project;
-  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
-  const read = new Set(filesToRead(files.entries, [source], playbookDir));
+  const read = new Set(filesToRead(files.entries, [source], playbookDirOf(inputs)));
   const byTarget = variablesFiles(files.entries.keys());
   const targets = [...nodeNames].flatMap((name) => [`group_vars/${name}`, `host_vars/${name}`]);
   const unread = otherVariablesFolders(files.entries, source).flatMap((folder) =>

@@ -2,8 +2,8 @@
 
 import { join } from 'shlex';
 import { allHosts } from '../../fleet/fleet.js';
+import { playbookDirOf } from '../../fleet/inventory-search/candidates.js';
 import { COMPOSE_FILES } from '../../fleet/tools/collection-override.js';
-import { normalizePath } from '../../inventory/paths.js';
 import { filesToRead, withoutIgnoredFiles } from '../../inventory/variables-files.js';
 import type { FileEdit } from '../../inventory-editor/checkout.js';
 import type { Project } from '../../inventory-editor/project.js';
@@ -57,8 +57,8 @@ export function planCommit(
   const toCommit = [...new Set([...edits.map(({ path }) => path), ...changedAlready, ...changedByUserNext])];
 
   // Other uncommitted variables files may hold passwords, so no command adds them.
-  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
-  const otherFiles = withoutIgnoredFiles(filesToRead(files.entries, [source], playbookDir), inventory.groups).filter(
+  const read = filesToRead(files.entries, [source], playbookDirOf(inputs));
+  const otherFiles = withoutIgnoredFiles(read, inventory.groups).filter(
     (path) => changed.has(path) && !toCommit.includes(path),
   );
   const checks: Step[] = [];

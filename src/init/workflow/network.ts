@@ -33,14 +33,12 @@ const PRIVATE = [
 ];
 
 /** What the collection's variables say about the mesh network. */
-export interface Mesh {
+interface Mesh {
   readonly isHeadscale: boolean;
   /** Headscale's URL. */
   readonly loginServer: string | null;
   readonly domain: string | null;
 }
-
-const NO_MESH: Mesh = { isHeadscale: false, loginServer: null, domain: null };
 
 export function readMesh({ inventory, fleet }: Project): Mesh {
   const textOf = (short: string): string | null => {
@@ -56,7 +54,7 @@ export function readMesh({ inventory, fleet }: Project): Mesh {
 }
 
 /** Names are not resolved, because the workstation's DNS says nothing about a runner's. */
-export function suggestNetwork(addresses: readonly string[], mesh: Mesh = NO_MESH): Network {
+export function suggestNetwork(addresses: readonly string[], mesh: Mesh): Network {
   const domains = ['ts.net', ...(mesh.domain === null ? [] : [mesh.domain])];
   const isOnMesh = (address: string): boolean =>
     domains.some((each) => address.endsWith(`.${each}`)) || isWithin(TAILNET, address);

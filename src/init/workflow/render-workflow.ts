@@ -1,8 +1,7 @@
 // Writes the GitHub workflow, by filling in the template workflow.yml. It has two jobs: `plan` plans pull requests
 // offline, and `hosts` does everything that logs in to the hosts.
 
-import type { Document } from 'yaml';
-import { parseDocument, type YAMLSeq } from 'yaml';
+import { type Document, parseDocument, type YAMLSeq } from 'yaml';
 import { asset } from '../../assets.js';
 import { UserError } from '../../messages/errors.js';
 import type { Network } from './network.js';

@@ -1,10 +1,9 @@
 import { folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
 import { configPaths } from '../../inventory/search-rounds.js';
 import type { Project } from '../../inventory-editor/project.js';
-import { DEFAULT_NAMES } from './workflow-names.js';
 
 /** The workflow's `on.push.paths`: filter patterns for every path that can affect a plan. */
-export function triggerPaths(project: Project, workflow: string = DEFAULT_NAMES.path): readonly string[] {
+export function triggerPaths(project: Project, workflow: string): readonly string[] {
   const { files, directories } = listInventoryPaths(project);
   const directoryPatterns = [...directories, ...listVariablesDirectories(project)].map((path) =>
     joinPath(escapePattern(path), '**'),
@@ -12,10 +11,7 @@ export function triggerPaths(project: Project, workflow: string = DEFAULT_NAMES.
   return [...new Set([...files.map(escapePattern), ...directoryPatterns, workflow])];
 }
 
-function listInventoryPaths({ source, inputs, files }: Project): {
-  readonly files: readonly string[];
-  readonly directories: readonly string[];
-} {
+function listInventoryPaths({ source, inputs, files }: Project): Record<'files' | 'directories', readonly string[]> {
   // An ansible.cfg merges several sources, any of which may be a directory that gains a file.
   if (inputs.inventory === null) {
     const directories = source.files.map(folderOf).filter((folder) => folder !== '');

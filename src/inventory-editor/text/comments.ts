@@ -1,17 +1,17 @@
 // Keeps the operator's comments when a host moves to another group. `# rack 2` above a host describes that host, and
 // moves with it. `# node3` is a host that has been commented out, and stays.
 
+import { anyOf } from '../../text/patterns.js';
 import { copyOf, type Entry, insertAfter, removeEntry } from './entries.js';
 import { indentAt, lineStart } from './lines.js';
 
 /** What follows the `#` or `;` if a line of the inventory has been commented out. */
-const COMMENTED_OUT_FORMS = [
+const COMMENTED_OUT = anyOf(
   /[\w.-]*\d[\w.-]*/, // node3
   /\S+:/, // red:
   /\w+_\w+: .*/, // ansible_host: 10.0.0.3
   /\S+\s+\w+=.*/, // red ansible_host=10.0.0.3
-];
-const COMMENTED_OUT = COMMENTED_OUT_FORMS.map(({ source }) => source).join('|');
+);
 /** A comment line that is prose, and not one of those forms. */
 const PROSE_COMMENT = new RegExp(String.raw`^\s*[#;](?!\s*(?:${COMMENTED_OUT})\s*$)`);
 

@@ -21,6 +21,7 @@ export function headscaleNotes(facts: Facts): readonly Note[] {
     return isLeftOut ? note(`${explainManualRestart(host)} ${adviseManualRestart('restart')}`) : [];
   }
 
+  // `findManualUpgrade` needs the Node's version, which an offline plan lacks. The base commit's stands in for it.
   const declared = host.host.k3sVersion?.text ?? '';
   const running = host.node?.version ?? (observed.isLive ? null : host.entry.before?.k3sVersion?.text);
   if (!isOlderThan(running ?? '', declared))

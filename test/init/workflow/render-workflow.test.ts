@@ -134,7 +134,7 @@ test.each([
     ['a.ini', 'b.ini', 'ansible.cfg'],
   ],
 ])('with %s, only related pushes start the workflow', async (_, files, inventory, related) => {
-  const patterns = triggerPaths(await projectOf('.', files, inventory));
+  const patterns = triggerPaths(await projectOf('.', files, inventory), namesFor(null).path);
   const pushed = [...related, 'README.md', 'ops/site.yml', 'ops/other/group_vars/all'];
   expect(pushed.filter((path) => patterns.some((pattern) => matchesGlob(path, pattern)))).toEqual(related);
 });
@@ -146,5 +146,5 @@ test.each([
   ['self-hosted', ['n1']],
   ['public', ['203.0.113.1', '2001:db8::1']],
 ])('suggests %s for %j', (network, addresses) => {
-  expect(suggestNetwork(addresses)).toBe(network);
+  expect(suggestNetwork(addresses, { isHeadscale: false, domain: null })).toBe(network);
 });

@@ -40,8 +40,8 @@ export async function testWorkflow(
       );
     if (!hasFailed(run)) return;
     const reason = await readFailure(github, run);
-    say(...(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
-    if (/sudo|Vault|SOPS/.test(reason.join())) say(ifWrong);
+    say(...(reason ?? [`The job left no report, so read its log. ${ifNoReport}`]));
+    if (reason?.some((line) => /sudo|Vault|SOPS/.test(line))) say(ifWrong);
     throw new UserError(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
   };
 

@@ -65,19 +65,21 @@ export function hasFailed({ conclusion }: Run): boolean {
   return conclusion !== null && conclusion !== 'success';
 }
 
-/** The start of the run's report. It is empty if the job failed before fleet-role started. */
-export async function readFailure(github: GitHubRepository, run: Run): Promise<readonly string[]> {
+/** The start of the run's report. Null if the job failed before fleet-role started. */
+export async function readFailure(github: GitHubRepository, run: Run): Promise<readonly string[] | null> {
   type Check = Readonly<Record<'name' | 'conclusion' | 'started_at', string>> & {
     readonly output: { readonly summary: string | null };
   };
   // A fine-grained token may not read check runs. The link to the run is then all that init can give.
-  const checks = await github.list<Check>(`commits/${run.head_sha}/check-runs`, 'check_runs').catch(() => []);
+  const checks = await github.list<Check>(`commits/${run.head_sha}/check-runs`, 'check_runs').catch(() => null);
+  if (checks === null) return [];
   const report = checks.findLast(
     ({ name, conclusion, started_at: startedAt }) =>
       name.startsWith('fleet-role') && conclusion === 'failure' && startedAt >= run.run_started_at,
   );
   // The report is Markdown. This leaves out its tables and headings, and then the emphasis, links and escapes.
-  const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm) ?? [];
+  const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm);
+  if (!prose) return null;
   return prose
     .slice(0, 2)
     .map((line) => line.replace(/\*\*|`|^- /g, '').replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)/g, '$1$2'));

@@ -130,7 +130,7 @@ export async function propose(
     git(checkout, 'add', '--', ...files.filter((path) => checkout.stat(path)));
     git(checkout, 'commit', '--quiet', '--message', COMMIT_SUBJECT, '--', ...files);
   }
-  rejectUnreviewedLines(checkout, reviewed);
+  rejectUnreviewedLines(checkout, reviewed, files.length > 0 ? checkout.git('rev-parse', 'HEAD') : null);
   git(checkout, 'push', '--quiet', '--no-follow-tags', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
   // The pull request was opened before the user corrected the fleet branch.
   if (existing && existing.base.ref !== base) await github.send('PATCH', `pulls/${existing.number}`, { base });
@@ -139,12 +139,16 @@ export async function propose(
     .html_url;
 }
 
-/** A file may have been edited since the user agreed, and a hook may have added to the commit. */
-function rejectUnreviewedLines(checkout: Checkout, reviewed: ReadonlySet<string>): void {
-  for (const { path, before, after } of listUnpushed(checkout)) {
+/** The user may have edited or committed since they agreed, and a hook may have added to init's own commit. */
+function rejectUnreviewedLines(checkout: Checkout, reviewed: ReadonlySet<string>, ownCommit: string | null): void {
+  for (const { path, commit, before, after } of listUnpushed(checkout)) {
+    // A hook that adds a trailer to every message would otherwise stop every first run.
+    if (path === null && commit === ownCommit) continue;
     const earlier = linesOf(before);
-    if (path !== null && [...linesOf(after)].some((line) => !earlier.has(line) && !reviewed.has(line)))
-      throw new UserError(`${path} has changed since you agreed, so nothing was pushed. To review it, run this again.`);
+    if ([...linesOf(after)].some((line) => !earlier.has(line) && !reviewed.has(line)))
+      throw new UserError(
+        `${path ?? 'A commit message'} has changed since you agreed, so nothing was pushed. To review it, run this again.`,
+      );
   }
 }
 

@@ -143,7 +143,8 @@ function explainNeedlessRejoin(_report: RunReport, { healthyRejoinTarget }: Clus
 
 function explainMatchingHosts(report: RunReport, plan: ClusterPlan): string | null {
   if (!report.plan.observed || plan.cluster.isEnabled !== true) return null;
-  const exceptions = [...new Set(plan.notes.filter(isHostNote).flatMap(({ hosts }) => hosts))];
+  const notes = plan.notes.filter((note) => isHostNote(note) || note.code === 'hosts-headscale');
+  const exceptions = [...new Set(notes.flatMap(({ hosts }) => hosts))];
   if (exceptions.length === 0) return describeNothingToDo(report, plan, 'every host matches the inventory');
   // Work may remain on these hosts, as on a lost server whose step has just failed.
   return describeNothingToDo(

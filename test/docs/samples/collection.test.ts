@@ -43,6 +43,7 @@ testTask(
     const adoption = await operator.commitAndApply({ beforeStep });
     expect(adoption).toMatch(PLAYBOOK);
     expect(list()).toEqual(minis(2, 3, 4, 5));
+    expect(await operator.run('apply')).toMatch(/every\shost\sexcept\smini1\smatches/);
 
     await operator.run('move mini3 mini4');
     await operator.commitAndApply({ beforeStep });

@@ -1,4 +1,4 @@
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { CommitReader, isEncrypted } from '../inventory/commit-reader.js';
 import { findDumps, readTexts } from '../inventory/dumps.js';
 import { exportedSource, isDynamic } from '../inventory/exports.js';
@@ -90,8 +90,7 @@ function findNearestConfig({ entries }: CommitFiles, { path }: InventorySource):
 /** Ansible runs beside its ansible.cfg, or else in the current directory, or else in the repository's root. */
 function chooseDirectory(checkout: Checkout, config: string | undefined): string {
   if (config !== undefined) return join(checkout.root, folderOf(config));
-  const current = checkout.containsWorkingDirectory ? relative(checkout.root, process.cwd()) : '';
-  return join(checkout.root, current);
+  return checkout.containsWorkingDirectory ? process.cwd() : checkout.root;
 }
 
 /** The text of each plugin and script, by path. A plugin's file may be encrypted with Vault. */

@@ -4,7 +4,6 @@
 // It also pins the groups: it records in `fleet_role_clusters` which groups hold the servers and the agents, so that
 // later runs need not infer that from their names.
 
-import { join } from 'node:path';
 import type { FrontEnd } from '../commands/invocation/invoke.js';
 import { audienceOf } from '../commands/invocation/io.js';
 import { Progress } from '../commands/progress/progress.js';
@@ -18,6 +17,7 @@ import { readWorkspaceProject, withWorkspace } from '../inventory-editor/workspa
 import { Confidential } from '../loading/secrets/confidential.js';
 import { UserError } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
+import { withGivenOptions } from '../messages/option-names.js';
 import type { Block } from '../report/block.js';
 import { withCodeReference } from '../report/formats/code-reference.js';
 import { readSettings } from '../settings/settings.js';
@@ -26,7 +26,7 @@ import { say, show } from '../terminal/print.js';
 import { formatList } from '../text/lists.js';
 import { GitHubRepository } from '../workstation/github-cli.js';
 import type { Options } from '../workstation/options.js';
-import { withInventoryConfig } from './access/logins.js';
+import { withSshDefaults } from './access/logins.js';
 import { declarableAddress, offerEndpoint } from './inventory/api-endpoint.js';
 import { offerComparison } from './inventory/compare-with-cluster.js';
 import { discoveryBlocks } from './inventory/discovery-report.js';
@@ -39,7 +39,7 @@ import {
   withPinnedGroups,
 } from './inventory/second-init.js';
 import { planVariables } from './inventory/variables.js';
-import { stepBlocks } from './next-steps/common-steps.js';
+import { type Step, stepBlocks } from './next-steps/common-steps.js';
 import { terminalSteps } from './next-steps/terminal-steps.js';
 import { upgradeBlocks } from './next-steps/upgrade-advice.js';
 import { stepsAfterFiles } from './next-steps/workflow-steps.js';
@@ -132,7 +132,10 @@ async function setUpRepository(initial: InitSession): Promise<void> {
   } else if (!settings.dryRun) {
     const commit = planCommit(project, paths, workflow, edits);
     await confirmAndWrite(session, edits, usesGitHub);
-    const steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
+    let steps: readonly Step[];
+    if (commit.refusal !== null)
+      steps = [[`${commit.refusal} Then run "${withGivenOptions('fleet-role init')}" again.`]];
+    else steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
     show([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
   } else if (workflow !== null) {
     await showSetUp(session, workflow, planCommit(project, paths, workflow, edits));
@@ -161,12 +164,6 @@ function rejectUnsupportedOptions(options: Options): void {
     throw new UserError(`init --remove writes no workflow. Remove --${workflowOption}.`);
   if (options.workflow === 'false' && workflowOption !== undefined)
     throw new UserError(`The option --${workflowOption} concerns the workflow. Remove it or --no-workflow.`);
-}
-
-/** Adds the SSH defaults of the ansible.cfg that belongs to the discovered inventory. */
-function withSshDefaults(session: InitSession, project: Project): InitSession {
-  const inventoryPath = join(session.checkout.root, project.source.path);
-  return { ...session, io: withInventoryConfig(session.io, inventoryPath, session.settings.sshUser) };
 }
 
 function showDiscovery(

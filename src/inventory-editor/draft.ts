@@ -129,12 +129,9 @@ export class Draft {
   #reassign(host: string, variable: Variable, value: Value | undefined): void {
     const { name, source, group, file } = variable;
     const isInVariablesFile = source === file;
-    if (!isInVariablesFile && group === null) {
-      this.#assignInEntry(host, variable, name, value);
-      return;
-    }
-    const owner = isInVariablesFile || group === null ? null : { group };
-    this.edit(file, (text, format) => format.assign(text, owner, name, value));
+    if (isInVariablesFile) this.edit(file, (text, format) => format.assign(text, null, name, value));
+    else if (group === null) this.#assignInEntry(host, variable, name, value);
+    else this.edit(file, (text, format) => format.assign(text, { group }, name, value));
   }
 
   /** A host can have an entry in several groups. This edits the one that includes the location. */

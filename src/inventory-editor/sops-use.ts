@@ -1,7 +1,7 @@
-import { allHosts, type Fleet } from '../fleet/fleet.js';
+import { allHosts } from '../fleet/fleet.js';
+import type { ReadFleet } from '../fleet/read-fleet.js';
 import { isReadVariable } from '../fleet/variables.js';
 import type { LockedFile } from '../inventory/commit-reader.js';
-import type { Inventory } from '../inventory/inventory.js';
 
 /** What a workflow needs SOPS for. */
 export interface SopsUse {
@@ -15,18 +15,13 @@ export interface SopsUse {
   readonly files: readonly LockedFile[];
 }
 
-interface Reading {
-  readonly fleet: Fleet;
-  readonly inventory: Inventory | null;
-}
-
 /**
  * Compares the inventory as this workstation reads it (`local`) with what a runner without sops would read (`keyless`).
  * @param plans whether their roles or addresses differ.
  */
-export function sopsUse(local: Reading, keyless: Reading, plans: boolean): SopsUse {
+export function sopsUse(local: ReadFleet, keyless: ReadFleet, plans: boolean): SopsUse {
   const hosts = allHosts(local.fleet);
-  const lockedIn = ({ inventory }: Reading): readonly LockedFile[] => {
+  const lockedIn = ({ inventory }: ReadFleet): readonly LockedFile[] => {
     const locked = new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []));
     // Unlike a Vault file, a SOPS file shows the names of its variables.
     return [...locked].filter(({ names }) => names !== null);
@@ -40,6 +35,6 @@ export function sopsUse(local: Reading, keyless: Reading, plans: boolean): SopsU
   return { plans, connects, isLocked: lockedIn(local).length > 0, files };
 }
 
-function settingsOf(reading: Reading): string {
+function settingsOf(reading: ReadFleet): string {
   return JSON.stringify(allHosts(reading.fleet).map((host) => [host, host.connection.becomePassword?.()]));
 }

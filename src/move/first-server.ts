@@ -4,12 +4,10 @@
 // An inventory selects the first server with a flag such as `k3s_init: true`, with the order of its hosts, or with a
 // join address. Each of these passes to `first`, a server that remains.
 
-import { NO_LOCATION } from '../fleet/discovery/discovered-cluster.js';
 import { meansFirstServer } from '../fleet/discovery/group-names.js';
 import { findHostAt, listHostAliases } from '../fleet/host-aliases.js';
 import { parseJoinUrl } from '../fleet/join-urls.js';
 import { toolOf } from '../fleet/tools/tools.js';
-import { VariableReader } from '../fleet/variable-reader.js';
 import { PREFIX } from '../fleet/variables.js';
 import { type Inventory, isOwn } from '../inventory/inventory.js';
 import type { Value } from '../inventory/value.js';
@@ -18,6 +16,7 @@ import { clusterOf } from '../inventory-editor/project.js';
 import { relocate } from './relocate.js';
 import { hostIn, type Move } from './request.js';
 import { listedIn } from './role-groups.js';
+import { readerOf } from './role-variables.js';
 
 const BOOTSTRAP = `${PREFIX}bootstrap`;
 
@@ -81,7 +80,7 @@ async function clearFlagOfNewServer(
 }
 
 function isTrue(inventory: Inventory, host: string, name: string): boolean {
-  return new VariableReader(inventory, host, NO_LOCATION).boolean(name, false);
+  return readerOf(inventory, host).boolean(name, false);
 }
 
 function ownValueOf(inventory: Inventory, host: string, name: string): Value | undefined {

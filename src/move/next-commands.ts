@@ -131,7 +131,7 @@ function commitSubject({ from, to, isLost, isDeclared }: Move, editedEarlier: re
 function asArguments(checkout: Checkout, paths: readonly string[]): readonly string[] {
   const fromCurrentDirectory = (path: string): string =>
     checkout.containsWorkingDirectory ? relative('.', resolve(checkout.root, path)) : path;
-  return [...new Set(paths)].map(fromCurrentDirectory);
+  return paths.map(fromCurrentDirectory);
 }
 
 function commitCommands(checkout: Checkout, paths: readonly string[], subject: string): readonly string[] {

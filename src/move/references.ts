@@ -25,11 +25,8 @@ export function referenceBlocks(draft: Draft, { from, cluster }: Move, reported:
   const host = hostIn(cluster, from);
   const otherHosts = cluster.hosts.filter((each) => each !== host);
   const aliases = host === undefined ? [from.toLowerCase()] : listHostAliases(host, otherHosts);
-  const depthOf = (path: string): number => path.split('/').length;
   const found = trackedFilesWith(checkout, aliases)
     .filter((path) => !source.files.includes(path) && !reported.includes(path) && !isInHostVarsOf(from, path))
-    // Playbooks are usually near the root, and must not be the files that are cut off.
-    .toSorted((a, b) => depthOf(a) - depthOf(b))
     .flatMap((path) => describeMentions(draft, path, aliases) ?? []);
   if (found.length === 0) return [];
   const items = found.slice(0, MAX_FILES).map((text) => ({ code: null, text }));

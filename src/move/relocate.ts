@@ -16,7 +16,6 @@ import type { Draft } from '../inventory-editor/draft.js';
 import { reduceToComments, withComment } from '../inventory-editor/text/comments.js';
 import {
   bareEntry,
-  type Copy,
   copyOf,
   type Entry,
   insertAfter,
@@ -45,8 +44,9 @@ export interface Relocation {
 interface OldEntry {
   readonly host: string;
   readonly group: string;
+  readonly style: Entry['style'];
   /** The text of the entry, with its variables and the comment above it. */
-  readonly copy: Copy;
+  readonly lines: readonly string[];
   /** The length of that comment, in characters. */
   readonly commentLength: number;
 }
@@ -69,7 +69,8 @@ function copyOldEntries(draft: Draft, relocations: readonly Relocation[]): reado
       // This only reads the entry, and returns the text as it is.
       editEntry(draft, group, host, (text, entry, groupEntries) => {
         const commented = withComment(text, entry, groupEntries);
-        oldEntries.push({ host, group, copy: copyOf(text, commented), commentLength: entry.start - commented.start });
+        const commentLength = entry.start - commented.start;
+        oldEntries.push({ host, group, style: entry.style, lines: copyOf(text, commented), commentLength });
         return text;
       });
     }
@@ -88,11 +89,11 @@ function insertNewEntries(
     for (const { group, after } of joins) {
       editEntry(draft, group, after, (text, neighbour) => {
         const old = oldEntries.find(
-          (each) => each.host === host && each.copy.style === neighbour.style && !reused.has(each),
+          (each) => each.host === host && each.style === neighbour.style && !reused.has(each),
         );
-        if (old === undefined) return insertAfter(text, neighbour, bareEntry(text, neighbour, host).lines);
+        if (old === undefined) return insertAfter(text, neighbour, [bareEntry(text, neighbour, host)]);
         reused.add(old);
-        return insertAfter(text, neighbour, old.copy.lines);
+        return insertAfter(text, neighbour, old.lines);
       });
     }
   }

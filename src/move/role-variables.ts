@@ -42,7 +42,7 @@ function needsNodeRole(inventory: Inventory, cluster: Cluster, host: string, rol
   return cluster.groups?.roles === 'order';
 }
 
-function readerOf(inventory: Inventory, host: string): VariableReader {
+export function readerOf(inventory: Inventory, host: string): VariableReader {
   return new VariableReader(inventory, host, NO_LOCATION);
 }
 

@@ -13,11 +13,13 @@ import { allHosts, type Fleet, type Host, type HostConnection } from '../../flee
 import { mergeByVariable } from '../../fleet/topology/connection-warnings.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
+import type { Project } from '../../inventory-editor/project.js';
 import { UserError } from '../../messages/errors.js';
 import { withLocation } from '../../messages/problem.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import { readAnsibleConfig } from '../../workstation/ansible-config.js';
 import { readSshSettings } from '../../workstation/ssh-settings.js';
+import type { InitSession } from '../session.js';
 
 /** An account that must accept the workflow's key. */
 export interface Login {
@@ -43,13 +45,15 @@ export interface Access {
 }
 
 /** Takes the SSH defaults from the ansible.cfg above a discovered inventory, as if `-i` had named that inventory. */
-export function withInventoryConfig(io: Io, inventory: string, sshUser: string | null): Io {
-  if (io.workstation === undefined) return io;
-  const config = readAnsibleConfig([process.cwd(), inventory], io.logger);
-  const readInput = (name: string): string => (name === 'ssh-user' ? (sshUser ?? '') : '');
-  const workstation = readSshSettings(readInput, config).workstation ?? io.workstation;
-  const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = workstation;
-  return { ...io, workstation: { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile } };
+export function withSshDefaults(session: InitSession, { checkout, source }: Project): InitSession {
+  const { io, settings } = session;
+  if (io.workstation === undefined) return session;
+  const config = readAnsibleConfig([process.cwd(), join(checkout.root, source.path)], io.logger);
+  const readInput = (name: string): string => (name === 'ssh-user' ? (settings.sshUser ?? '') : '');
+  const found = readSshSettings(readInput, config).workstation ?? io.workstation;
+  const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = found;
+  const workstation = { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile };
+  return { ...session, io: { ...io, workstation } };
 }
 
 /** The value that ssh on this workstation uses for a host, by lower-case keyword; null if it has none. */

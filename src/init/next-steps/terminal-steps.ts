@@ -5,7 +5,7 @@ import type { Project } from '../../inventory-editor/project.js';
 import { formatList } from '../../text/lists.js';
 import { isRepeatable, listPasswordPrompts, type Options, PATH_OPTIONS } from '../../workstation/options.js';
 import { clustersLeftOff } from '../inventory/variables.js';
-import { type Commit, refusalSteps } from '../pull-request/commit.js';
+import type { Commit } from '../pull-request/commit.js';
 import {
   adoptionRestarts,
   composeFileSteps,
@@ -16,12 +16,7 @@ import {
 } from './common-steps.js';
 
 /** The steps that remain after `init --no-workflow`. */
-export function terminalSteps(
-  project: Project,
-  { refusal, checks, commands }: Commit,
-  options: Options,
-): readonly Step[] {
-  if (refusal !== null) return refusalSteps(refusal);
+export function terminalSteps(project: Project, { checks, commands }: Commit, options: Options): readonly Step[] {
   const switches = describeSwitches(project);
   const leftOff = clustersLeftOff(project);
   const steps: Step[] = [...directorySteps(project), ...composeFileSteps(project), ...checks];

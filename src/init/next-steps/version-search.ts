@@ -102,9 +102,7 @@ function readFilesWith({ checkout, files }: Project, words: readonly string[]): 
     !HIDDEN_OR_INSTALLED.test(path) &&
     !isExample(path) &&
     (files.entries.get(path)?.size ?? Infinity) <= MAX_FILE_BYTES;
-  const paths = trackedFilesWith(checkout, words)
-    .filter(isWanted)
-    .toSorted((a, b) => a.split('/').length - b.split('/').length);
+  const paths = trackedFilesWith(checkout, words).filter(isWanted);
   return new Map(paths.slice(0, MAX_FILES).map((path) => [path, checkout.read(path) ?? '']));
 }
 

@@ -10,7 +10,7 @@ import type { Options } from '../../workstation/options.js';
 import { listCredentials } from '../access/credentials.js';
 import { reads } from '../access/secret-store.js';
 import { clustersLeftOff } from '../inventory/variables.js';
-import { type Commit, refusalSteps } from '../pull-request/commit.js';
+import type { Commit } from '../pull-request/commit.js';
 import type { InitSession } from '../session.js';
 import { isUnpushed, PLACEHOLDER_ACTION } from '../workflow/action-reference.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
@@ -46,7 +46,6 @@ export function stepsAfterFiles(
   commit: Commit,
 ): readonly Step[] {
   const { project, spec, names, text, isGenerated } = workflow;
-  if (commit.refusal !== null) return refusalSteps(commit.refusal);
   const steps = [
     ...listDoubts(workflow, options),
     ...actionSteps(workflow),

@@ -14,7 +14,6 @@ import {
   plainSecretWarnings,
   reviewChanges,
 } from '../../inventory-editor/unpublished.js';
-import { withGivenOptions } from '../../messages/option-names.js';
 import { renderInitVariables } from '../inventory/variables.js';
 import { listsToExtend, type Step } from '../next-steps/common-steps.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
@@ -88,9 +87,4 @@ export function planCommit(
     join(['git', 'commit', '-m', COMMIT_SUBJECT, '--', ...toCommit]),
   ];
   return { files: toCommit, refusal, checks, reviewed, commands: toCommit.length === 0 ? [] : commands };
-}
-
-/** The only step that can be taken while a commit would publish a secret. */
-export function refusalSteps(refusal: string): readonly Step[] {
-  return [[`${refusal} Then run "${withGivenOptions('fleet-role init')}" again.`]];
 }

@@ -36,7 +36,7 @@ function findCommentStart(text: string, start: number): number {
 /** Removes an entry, but keeps its comments as lines of their own: `n3 # rack 2` becomes `# rack 2`. */
 export function reduceToComments(text: string, entry: Entry): string {
   if (entry.style === 'flow') return removeEntry(text, entry);
-  const comments = copyOf(text, entry).lines.flatMap((line) => findComment(line) ?? []);
+  const comments = copyOf(text, entry).flatMap((line) => findComment(line) ?? []);
   return removeEntry(insertAfter(text, entry, comments), entry);
 }
 

@@ -25,33 +25,27 @@ export interface HostEntry extends Entry {
   readonly group: string;
 }
 
-/** The text of an entry without its indentation, ready to be inserted elsewhere. */
-export interface Copy extends Pick<Entry, 'style' | 'key'> {
-  readonly lines: readonly string[];
-}
-
 /** Whether the entry names this host, alone or as part of a range. */
 export function isEntryOf({ key }: Entry, host: string): boolean {
   return expandHostPattern(key, 0).names.includes(host);
 }
 
-export function copyOf(text: string, { style, key, start, end }: Entry): Copy {
+/** The lines of an entry without its indentation, ready to be inserted elsewhere. */
+export function copyOf(text: string, { start, end }: Entry): readonly string[] {
   const indentation = new RegExp(`^[ \\t]{0,${indentAt(text, start).length}}`);
   const withoutFinalBreak = text.slice(start, end).replace(/\r?\n$/, '');
-  const lines = withoutFinalBreak.split(/\r?\n/).map((line) => line.replace(indentation, ''));
-  return { style, key, lines };
+  return withoutFinalBreak.split(/\r?\n/).map((line) => line.replace(indentation, ''));
 }
 
 /** A name or an IPv4 address. Any other key gets quotes, because YAML may take it for a number. */
 const PLAIN_YAML_KEY = /^(?:[a-z]|\d+\.\d+\.)[\w.-]*$/i;
 
-/** An entry without variables, in the style and quoting of `neighbour`. */
-export function bareEntry(text: string, neighbour: Entry, key: string): Copy {
-  const { style } = neighbour;
-  if (style === 'ini') return { style, key, lines: [key] };
-  const needsQuotes = !PLAIN_YAML_KEY.test(key) || text[neighbour.start] === '"';
+/** An entry without variables, in the style and quoting of its neighbour. */
+export function bareEntry(text: string, { style, start }: Entry, key: string): string {
+  if (style === 'ini') return key;
+  const needsQuotes = !PLAIN_YAML_KEY.test(key) || text[start] === '"';
   const name = needsQuotes ? JSON.stringify(key) : key;
-  return { style, key, lines: [style === 'flow' ? `${name}: {}` : `${name}:`] };
+  return style === 'flow' ? `${name}: {}` : `${name}:`;
 }
 
 /** Inserts the lines of another entry after `neighbour`, with the same indentation. */

@@ -15,7 +15,7 @@ export function splitRange(text: string, entry: Entry, host: string): string {
   const position = names.indexOf(host);
   const keysBefore = compressToRange(entry.key, names.slice(0, position));
   const keysAfter = compressToRange(entry.key, names.slice(position + 1));
-  const [firstLine = '', ...otherLines] = copyOf(text, entry).lines;
+  const [firstLine = '', ...otherLines] = copyOf(text, entry);
 
   // Each new entry goes directly after the old one, so they are inserted from last to first.
   let edited = text;

@@ -66,6 +66,16 @@ export class HostFacts {
     return this.host.name;
   }
 
+  /** The k3s release or channel that the inventory declares. Empty if it declares none. */
+  get declaredVersion(): string {
+    return this.host.k3sVersion?.text ?? '';
+  }
+
+  /** The k3s release that the Node last reported. Empty if that is unknown. */
+  get nodeVersion(): string {
+    return this.node?.version ?? '';
+  }
+
   // --- Whether the host can be reached
 
   /** A machine at the host's address is known to be up, whether or not it could be inspected. */

@@ -3,16 +3,16 @@ import type { Refusal } from '../operations/refusal.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { currentMaintenance } from '../state/restart/maintenance-progress.js';
+import { runsVersion, targetVersionOf } from '../state/upgrade/progress.js';
 import { quoteWords } from '../text/quoting.js';
 import { findAgentRepairReason } from './apply/agent-repairs.js';
 import { planFileUpdates } from './apply/file-updates.js';
 import { planHost } from './apply/host-steps.js';
 import { batch, type NextSteps, runSteps, stop } from './host-plan.js';
 import { nodeOperationBlockers } from './restart/maintenance/checks.js';
-import { targetVersionOf } from './restart/maintenance/select-hosts.js';
 import { describeUnfinished } from './restart/maintenance/unfinished.js';
 import { type RestartAction, verifyRestart } from './restart/node-restart.js';
-import { checkRole, refuse, refuseUntilApplied, runsVersion } from './restart/node-restart-checks.js';
+import { checkRole, refuse, refuseUntilApplied } from './restart/node-restart-checks.js';
 import { accessBlocker, hostBlocker, identityBlocker } from './rules/host-blockers.js';
 
 // Plans `fleet-role uncordon HOST`. Earlier, `fleet-role drain HOST` has drained the node, recorded its state and
@@ -125,8 +125,7 @@ function planVerification(facts: Facts, host: HostFacts): NextSteps | null {
 /** Tells `verifyRestart` what has happened to the node: it was taken out, and may have been upgraded meanwhile. */
 function describePastRestart(host: HostFacts): RestartAction {
   // The operator may have installed the k3s version that the inventory declares.
-  const declaredVersion = targetVersionOf(host);
-  if (declaredVersion && runsVersion(host, declaredVersion)) return { action: 'take-out', version: declaredVersion };
+  if (runsVersion(host)) return { action: 'take-out', version: targetVersionOf(host) };
   // Without a `version`, the node must run the same one as before the drain.
   return { action: 'take-out' };
 }

@@ -47,7 +47,7 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
     return `That release has failed or was abandoned. To go back, ${adviseDowngradeOf(hosts)}`;
   if (isDowngrade)
     return `Declare the version that runs. To downgrade k3s instead, see ${manualLink('docs/upgrade-k3s.md#go-back')}.`;
-  const tooOld = hosts.find(({ node }) => isOlderThan(node?.version ?? '', OLDEST_SUPPORTED));
+  const tooOld = hosts.find((host) => isOlderThan(host.nodeVersion, OLDEST_SUPPORTED));
   if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
   if (faults[0] !== undefined) return faults[0].message;
   // The servers are upgraded first, so their issue is the next one to deal with.

@@ -82,8 +82,8 @@ function describeDowngrade(facts: Facts, hosts: readonly HostFacts[]): string | 
 function pendingChange(facts: Facts, host: HostFacts, edit: VersionChange | undefined): VersionChange | undefined {
   // An agent that the run skips cannot be upgraded, and may never return.
   if (edit === undefined && isDeferred(facts, host)) return undefined;
-  const from = host.node?.version ?? '';
-  const to = host.host.k3sVersion?.text ?? '';
+  const from = host.nodeVersion;
+  const to = host.declaredVersion;
   const hosts = [host.name];
   // If the inventory declares a channel, or the host has no Node, there is only the edit to go by.
   if (parseK3sVersion(from) === null || parseK3sVersion(to) === null) return edit && { ...edit, hosts };

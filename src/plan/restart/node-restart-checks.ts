@@ -1,6 +1,6 @@
 import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import { checkEndState, checkHostEndStates, findUnmetEndState, refuseUnmet } from '../../diagnosis/views/end-state.js';
-import { OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import { OLDEST_SUPPORTED, versionsDiffer } from '../../fleet/k3s-version.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { UPGRADE } from '../../fleet/variables.js';
 import { manualLink } from '../../messages/manual.js';
@@ -15,7 +15,7 @@ import { memoize } from '../../state/memoize.js';
 import { listObjects } from '../../state/pods/workloads.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { ignoresCheck } from '../../state/restart/overridable-checks.js';
-import { upgradesOnApply } from '../../state/upgrade/progress.js';
+import { runsVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
 import { namesOf } from '../../text/lists.js';
 import { requireNoServerOut } from '../rules/drain.js';
 import { checkVoterRestart } from '../rules/etcd-membership.js';
@@ -147,13 +147,7 @@ export function checkAfterRestart(
   return checkSameNode(facts, host, before, (target ?? before.target) !== undefined);
 }
 
-/** An unknown version is never the target. */
-export function runsVersion({ node }: HostFacts, target: string | null): boolean {
-  const running = parseK3sVersion(node?.version ?? '');
-  return target !== null && running !== null && !versionsDiffer(target, running.text);
-}
-
-export function refuseVersion(host: HostFacts, target: string | null): readonly Refusal[] {
+export function refuseVersion(host: HostFacts, target: string): readonly Refusal[] {
   const message = `${host.name} runs k3s ${host.node?.version ?? 'of an unknown version'} instead of ${target}. Make sure that the command or the image provides that release, then run this again.`;
   return refuse('not-verified', host, message);
 }
@@ -165,10 +159,10 @@ function checkSameNode(
   before: NodeBeforeRestart,
   isUpgrade: boolean,
 ): readonly Refusal[] {
-  const { name, node } = host;
+  const { name, node, nodeVersion } = host;
   const keepsVersion = !isUpgrade && !ignoresCheck(intent, 'version-skew');
-  if (keepsVersion && versionsDiffer(before.version ?? '', node?.version ?? '')) {
-    const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use ${commandFor('upgrade')}, which checks the path and the order. To accept this version and continue, add ${formatIgnoreOption('version-skew')}.`;
+  if (keepsVersion && versionsDiffer(before.version ?? '', nodeVersion)) {
+    const message = `k3s on ${name} has changed from ${before.version} to ${nodeVersion}. To change versions, use ${commandFor('upgrade')}, which checks the path and the order. To accept this version and continue, add ${formatIgnoreOption('version-skew')}.`;
     return refuse('not-verified', host, message);
   }
   if (before.address === undefined || before.address === node?.address || ignoresCheck(intent, 'node-address'))

@@ -50,6 +50,6 @@ function decideIfUnready(facts: Facts, host: HostFacts): AwaitWorkloads['ifUnrea
   // finish, because half of it leaves an even number of servers.
   const isRollout = rolloutScope(state) !== 'none' && host.node?.beforeRestart !== undefined;
   const hasNewRelease =
-    host.did('restart-service') && isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.node?.version ?? '');
+    host.did('restart-service') && isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion);
   return isNodeOperation(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }

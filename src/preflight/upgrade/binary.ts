@@ -38,7 +38,7 @@ function checkSameVersion(
   const result = createResultBuilder('version-skew');
   if (installed.kind === 'unknown')
     return [result('unknown', [name], `${path} on ${name} reports no k3s version: ${installed.why}.`, 'Reinstall it.')];
-  if (!versionsDiffer(installed.value, node?.version ?? '')) return [];
+  if (!versionsDiffer(installed.value, host.nodeVersion)) return [];
   const label = `${path} on ${name}`;
   const fix =
     `Put back the binary of ${node?.version}. Or declare ${installed.value} in the inventory ` +

@@ -16,8 +16,8 @@ export function checkKnownIssues(scope: Scope): readonly CheckResult[] {
   // Servers and agents have different ways around a fault, so their results are merged separately.
   const byRole = [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()];
   const merged = byRole.flatMap((hosts) => mergeByEvidence(hosts.flatMap((host) => checkHost(scope, host))));
-  const unchecked = scope.changing.flatMap(({ name, host }) => {
-    const found = describeUncheckedRelease(host.k3sVersion?.text ?? '');
+  const unchecked = scope.changing.flatMap(({ name, declaredVersion }) => {
+    const found = describeUncheckedRelease(declaredVersion);
     return found === null ? [] : result('warning', [name], found.cause, found.fix);
   });
   return [
@@ -38,9 +38,8 @@ const CGROUP_V2_SINCE = 35;
 /** The hosts that this upgrade takes to a release that needs cgroup v2. */
 export function listHostsLosingCgroupV1({ facts, changing }: Scope): readonly HostFacts[] {
   if (!COMMANDS[facts.state.intent.mode].upgrades) return [];
-  const needsV2 = (version: string | null | undefined): boolean =>
-    (minorReleaseOf(version ?? '') ?? 0) >= CGROUP_V2_SINCE;
-  return changing.filter(({ host, node }) => needsV2(host.k3sVersion?.text) && !needsV2(node?.version));
+  const needsV2 = (version: string): boolean => (minorReleaseOf(version) ?? 0) >= CGROUP_V2_SINCE;
+  return changing.filter((host) => needsV2(host.declaredVersion) && !needsV2(host.nodeVersion));
 }
 
 export function checkCgroups(scope: Scope, probes: HostProbes): readonly CheckResult[] {

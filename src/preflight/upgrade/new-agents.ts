@@ -17,16 +17,16 @@ import { adviseOnSkew, type Fix } from './skew.js';
 export function checkNewAgents(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
   const { facts } = scope;
   const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
-  const oldest = oldestOf([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
+  const oldest = oldestOf([...staying, ...scope.joining].map((host) => host.nodeVersion));
   return scope.changing.flatMap((host): readonly CheckResult[] => {
-    const { name, node, desiredRole } = host;
+    const { name, desiredRole } = host;
     if (desiredRole !== 'agent' || !scope.has(host, 'prepare-service')) return [];
     const fail = (evidence: string, fix: Fix): readonly CheckResult[] => [
       { ...createResultBuilder('version-skew')('failure', [name], evidence), ...fix, bindsRepair: true },
     ];
     const unstarted = host.isMember ? findUnstartedRelease(facts, host) : null;
     if (unstarted !== null) {
-      const fix = `Keep ${name} a server until it works: declare ${spellForInventory(host.host, node?.version ?? '')} again, and run ${quoteCommands(APPLY)}.`;
+      const fix = `Keep ${name} a server until it works: declare ${spellForInventory(host.host, host.nodeVersion)} again, and run ${quoteCommands(APPLY)}.`;
       const actions = [{ kind: 'declare', host: name, role: 'server' }, APPLY] as const;
       return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
     }
@@ -48,5 +48,5 @@ function findInstalledRelease(host: HostFacts, starts: readonly Start[], probes:
   const image = start && valueOr(start.evidence, null)?.image;
   if (image) return image.state === 'ready' ? valueOr(image.version, '') : '';
   const probed = measured(probes, host.name, ({ version }) => version);
-  return valueOr(probed, host.node?.version ?? '');
+  return valueOr(probed, host.nodeVersion);
 }

@@ -47,12 +47,12 @@ const pathContext = memoize(
 );
 
 /** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
-export function findUpgradeFaults(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
-  const target = host.k3sVersion?.text ?? '';
-  const faults = checkUpgradePath(node?.version ?? '', target, isMember, pathContext(facts));
-  if (host.role === 'server') return faults;
+export function findUpgradeFaults(facts: Facts, host: HostFacts): readonly UpgradeFault[] {
+  const { nodeVersion, declaredVersion: target } = host;
+  const faults = checkUpgradePath(nodeVersion, target, host.isMember, pathContext(facts));
+  if (host.host.role === 'server') return faults;
   if (faults[0]?.kind === 'downgrade')
-    return [{ kind: 'downgrade', message: `${node?.version} to ${target} is a downgrade.` }];
+    return [{ kind: 'downgrade', message: `${nodeVersion} to ${target} is a downgrade.` }];
   // An agent may sleep through several upgrades of the servers. Only the control plane has to take each minor release,
   // and declaring an earlier one for the agent's sake would downgrade the servers.
   const lead = (minorReleaseOf(target) ?? 0) - (minorReleaseOf(oldestOf(serverVersions(facts).values())) ?? 0);
@@ -60,9 +60,9 @@ export function findUpgradeFaults(facts: Facts, { host, node, isMember }: HostFa
 }
 
 /** A server must not get two steps ahead of another, as it could alone or after an unfinished upgrade. */
-export function findPeerFaults(facts: Facts, { host, isMember }: HostFacts): readonly UpgradeFault[] {
+export function findPeerFaults(facts: Facts, { declaredVersion, isMember }: HostFacts): readonly UpgradeFault[] {
   return [...(isMember ? serverVersions(facts).values() : [])]
-    .flatMap((version) => checkUpgradePath(version, host.k3sVersion?.text ?? '', true, pathContext(facts)))
+    .flatMap((version) => checkUpgradePath(version, declaredVersion, true, pathContext(facts)))
     .filter(({ kind }) => kind !== 'downgrade');
 }
 
@@ -72,7 +72,7 @@ export function adviseDowngradeOf(hosts: readonly HostFacts[]): string | null {
   const example = server ?? hosts[0];
   if (example === undefined) return null;
   const datastore = server?.isMember ? 'etcd' : 'sqlite';
-  return adviseDowngrade(example.node?.version ?? '', example.host.k3sVersion?.text ?? '', server ? datastore : null);
+  return adviseDowngrade(example.nodeVersion, example.declaredVersion, server ? datastore : null);
 }
 
 interface UpgradeIssue {
@@ -85,8 +85,8 @@ interface UpgradeIssue {
 /** The known issues that the declared version would bring to the host. One that it has already is no reason to stay. */
 export function findUpgradeIssues(facts: Facts, host: HostFacts): readonly UpgradeIssue[] {
   const exposures = listExposures(host.host, vpnOf(facts, host));
-  const target = host.host.k3sVersion?.text ?? '';
-  const present = issuesIn(host.node?.version ?? '', exposures).map(({ issue }) => issue);
+  const target = host.declaredVersion;
+  const present = issuesIn(host.nodeVersion, exposures).map(({ issue }) => issue);
   return issuesIn(target, exposures)
     .filter(({ issue }) => !present.includes(issue))
     .map(({ effect, isInferred, fixedIn }) => ({
@@ -97,7 +97,7 @@ export function findUpgradeIssues(facts: Facts, host: HostFacts): readonly Upgra
 }
 
 const memberVersions = memoize((facts: Facts): readonly string[] =>
-  facts.hosts.filter(({ isMember }) => isMember).map(({ node }) => node?.version ?? ''),
+  facts.hosts.filter(({ isMember }) => isMember).map((host) => host.nodeVersion),
 );
 
 /**

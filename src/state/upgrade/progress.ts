@@ -22,14 +22,25 @@ export function hasUnfinishedUpgrade(facts: Facts): boolean {
   return (currentMaintenance(facts)?.target ?? null) !== null;
 }
 
-/** False unless both the declared and the running version are exact releases. */
-export function runsOlderVersion({ node, host, entry }: HostFacts): boolean {
-  return !entry.leaving && isOlderThan(node?.version ?? '', host.k3sVersion?.text ?? '');
+/** The declared release, as k3s spells it. Empty if the inventory declares a channel or no version. */
+export function targetVersionOf(host: HostFacts): string {
+  return parseK3sVersion(host.declaredVersion)?.text ?? '';
+}
+
+/** False unless both `version` and the running one are exact releases. */
+export function runsVersion(host: HostFacts, version = targetVersionOf(host)): boolean {
+  const areExact = parseK3sVersion(version) !== null && parseK3sVersion(host.nodeVersion) !== null;
+  return areExact && !versionsDiffer(version, host.nodeVersion);
 }
 
 /** False unless both the declared and the running version are exact releases. */
-export function runsNewerVersion({ node, host, entry }: HostFacts): boolean {
-  return !entry.leaving && isOlderThan(host.k3sVersion?.text ?? '', node?.version ?? '');
+export function runsOlderVersion(host: HostFacts): boolean {
+  return !host.entry.leaving && isOlderThan(host.nodeVersion, host.declaredVersion);
+}
+
+/** False unless both the declared and the running version are exact releases. */
+export function runsNewerVersion(host: HostFacts): boolean {
+  return !host.entry.leaving && isOlderThan(host.declaredVersion, host.nodeVersion);
 }
 
 /** The server that the operator has to upgrade before fleet-role upgrades the other nodes, if there is one. */
@@ -81,12 +92,12 @@ export function isHalted(facts: Facts, version: string): boolean {
 
 /** Whether the hosts have got a release that has failed on another node, so that it should not be declared again. */
 export function runsHaltedRelease(facts: Facts, hosts: readonly HostFacts[]): boolean {
-  return hosts.every(({ node }) => isHalted(facts, node?.version ?? ''));
+  return hosts.every((host) => isHalted(facts, host.nodeVersion));
 }
 
 /** The hosts that lack their declared version because the upgrade to it is halted. */
 export function listHaltedHosts(facts: Facts): readonly HostFacts[] {
-  return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.host.k3sVersion?.text ?? ''));
+  return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.declaredVersion));
 }
 
 /** The releases that an unverified upgrade may have installed on the host. Empty if there is no such upgrade. */
@@ -95,14 +106,14 @@ export function listTriedReleases(facts: Facts, host: HostFacts): readonly strin
   if (findFailedNode(facts) === host) return [...listReleases(currentMaintenance(facts)?.target), ...own];
   // An abandoned upgrade leaves a node cordoned if it does not work.
   const halted = listReleases(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
-  return [...halted.filter((each) => !isOlderThan(each, host.node?.version ?? '')), ...own];
+  return [...halted.filter((each) => !isOlderThan(each, host.nodeVersion)), ...own];
 }
 
 /** The release of an upgrade since which k3s keeps exiting on this host, if its Node has never shown that release. */
 export function findUnstartedRelease(facts: Facts, host: HostFacts): string | null {
   if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping) return null;
   if (currentMaintenance(facts)?.finished.includes(host.name) && !host.isCordonedByUs) return null;
-  return listTriedReleases(facts, host).findLast((each) => versionsDiffer(each, host.node?.version ?? '')) ?? null;
+  return listTriedReleases(facts, host).findLast((each) => versionsDiffer(each, host.nodeVersion)) ?? null;
 }
 
 /** Whether k3s is seen not to work on the host. A slow API server, or a broken kubectl, leaves that unknown. */
@@ -132,5 +143,5 @@ export const findFailedNode = memoize((facts: Facts): HostFacts | undefined => {
   return record.finished
     .flatMap((name) => facts.host(name) ?? [])
     .filter((host) => host.current !== null && !host.isTakenOut && !isDeferred(facts, host))
-    .find(({ isInService, node }) => !isInService || !isAmong(node?.version ?? '', record.target));
+    .find((host) => !host.isInService || !isAmong(host.nodeVersion, record.target));
 });

@@ -11,11 +11,12 @@ import {
   listHaltedHosts,
   runsNewerVersion,
   runsOlderVersion,
+  targetVersionOf,
   upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { adviseOnHalted, findServerPastReturn } from './go-back.js';
-import { isLeftForLater, listUnfinishedHosts, retargetsRecord, targetVersionOf } from './select-hosts.js';
+import { isLeftForLater, listUnfinishedHosts, retargetsRecord } from './select-hosts.js';
 import { describeUnfinished } from './unfinished.js';
 
 // When an apply ends with an upgrade. That upgrade is the one that `fleet-role upgrade` makes, with one difference: any
@@ -59,7 +60,7 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
     // A node that failed last has its version already, so it is not among the halted hosts.
     const failed = findFailedNode(facts);
     const isStillFailed = failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
-    const isPastReturn = findServerPastReturn(facts, (host) => targetVersionOf(host) ?? '') !== undefined;
+    const isPastReturn = findServerPastReturn(facts, (host) => targetVersionOf(host)) !== undefined;
     const needsDowngrade =
       isPastReturn ||
       listUnfinishedHosts(facts, record).some(runsNewerVersion) ||

@@ -12,13 +12,13 @@ import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, hasActiveGuards } from '../../../state/restart/maintenance-progress.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { runsNewerVersion } from '../../../state/upgrade/progress.js';
+import { runsNewerVersion, runsVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
 import { planApply } from '../../apply/apply-and-rejoin.js';
 import { checkClusterExists, clusterBlockers } from '../../rules/blockers.js';
 import { requireNotTakenOut } from '../../rules/drain.js';
-import { checkRestartable, refuse, refuseUntilApplied, runsVersion } from '../node-restart-checks.js';
+import { checkRestartable, refuse, refuseUntilApplied } from '../node-restart-checks.js';
 import { checkAgentAheadOfServers } from './failed-node.js';
-import { needsMaintenance, targetVersionOf } from './select-hosts.js';
+import { needsMaintenance } from './select-hosts.js';
 import { abandon } from './unfinished.js';
 
 // The checks of `restart` and `upgrade`, beyond those that every node restart has. Each returns its refusals, or none
@@ -96,18 +96,18 @@ function checkUpgrade(
   if (!COMMANDS[mode].upgrades) return [];
   const { name, role, k3sVersion: declared } = host.host;
   const target = targetVersionOf(host);
-  if (target === null) {
+  if (target === '') {
     const example = host.node?.version ?? 'v1.34.1+k3s1';
     const fix = declareVersion(host.host, example);
     const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
     return refuse('no-target-version', host, message);
   }
-  if (role === 'server' || runsVersion(host, target) || runsNewerVersion(host)) return [];
+  if (role === 'server' || runsVersion(host) || runsNewerVersion(host)) return [];
   const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : currentMaintenance(facts)?.active?.host === name;
   if (isRepair && queue[0] === host) return checkAgentAheadOfServers(facts, host);
   for (const [server, running] of serverVersions(facts)) {
     const queued = queue.find((each) => each.name === server);
-    const version = (queued && targetVersionOf(queued)) ?? running;
+    const version = (queued && targetVersionOf(queued)) || running;
     if (!isOlderThan(version, target)) continue;
     const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
     return refuse('servers-first', host, message);

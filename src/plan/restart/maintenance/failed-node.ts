@@ -7,16 +7,15 @@ import { stateBeforeRestart } from '../../../state/restart/maintenance-progress.
 import { ignoresCheck } from '../../../state/restart/overridable-checks.js';
 import { findPeerFaults, findUpgradeFaults } from '../../../state/upgrade/faults.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { runsOlderVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
 import { refuse } from '../node-restart-checks.js';
 import { declareAgainFor } from './go-back.js';
-import { targetVersionOf } from './select-hosts.js';
 
 // Whether a node on which an upgrade has failed may get the declared release, ahead of all other nodes.
 
 /** An agent that an upgrade has left down may get a later patch release before the servers, but no minor release. */
 export function checkAgentAheadOfServers(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const target = targetVersionOf(host) ?? '';
+  const target = targetVersionOf(host);
   const oldest = oldestOf(serverVersions(facts).values());
   if (host.isMember || host.isUp('server') || (minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)) return [];
   const previous = stateBeforeRestart(facts, host).version ?? oldest;

@@ -10,10 +10,9 @@ import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { isHalted, runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { isHalted, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
-import { runsVersion } from '../node-restart-checks.js';
 import {
   adviseGoingBack,
   declareAgainFor,
@@ -79,7 +78,7 @@ function adviseGivingUp(
   const previous = !isAgent(host) && isHalted(facts, own) ? oldestOf([own, recordedWayBack(facts).release]) : own;
   const then = isRestored ? '.' : `, and ${describeApply(true)}`;
   // After a revert, the next playbook run would downgrade the servers.
-  const hasNewerServer = facts.hosts.some((each) => !isAgent(each) && isOlderThan(previous, each.node?.version ?? ''));
+  const hasNewerServer = facts.hosts.some((each) => !isAgent(each) && isOlderThan(previous, each.nodeVersion));
   if (isAgent(host) && hasNewerServer) {
     const waiting = facts.hosts.filter(
       (each) => each !== host && runsOlderVersion(each) && runsVersion(each, previous),

@@ -23,14 +23,16 @@ import {
   isDown,
   isHalted,
   listTriedReleases,
+  runsVersion,
+  targetVersionOf,
   upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { formatList, namesOf } from '../../../text/lists.js';
 import { formatAge, formatTime } from '../../../text/time.js';
 import { hostBlocker } from '../../rules/host-blockers.js';
-import { checkRole, runsVersion } from '../node-restart-checks.js';
-import { listUnfinishedHosts, targetVersionOf } from './select-hosts.js';
+import { checkRole } from '../node-restart-checks.js';
+import { listUnfinishedHosts } from './select-hosts.js';
 
 // Advice on going back from an unfinished upgrade, which loses as little as possible. If the release has failed on an
 // agent, the servers keep it. A datastore that a new minor release has used cannot go back in place, and needs the
@@ -70,7 +72,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
   // The agents that still wait would get the release next. A server that has failed may have been demoted since.
   const affected = [...new Set([failed, ...listUnfinishedHosts(facts, record)])];
   const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
-  if (first === undefined || !affected.every(isAgent) || targetVersionOf(failed) === null) {
+  if (first === undefined || !affected.every(isAgent) || targetVersionOf(failed) === '') {
     const edit = `declare ${spellForInventory(failed.host, previous)} again, and `;
     return adviseGoingBack(facts, upgrade, () => previous, edit).text;
   }
@@ -82,7 +84,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
 /** A server whose datastore cannot go back in place to the version that `previousOf` gives for it. */
 export function findServerPastReturn(facts: Facts, previousOf: (host: HostFacts) => string): HostFacts | undefined {
   return facts.hosts.find((host) => {
-    const [running, previous] = [host.node?.version ?? '', previousOf(host)];
+    const [running, previous] = [host.nodeVersion, previousOf(host)];
     return !isAgent(host) && isOlderThan(previous, running) && !mayGoBackInPlace(running, previous, host.isMember);
   });
 }
@@ -109,7 +111,7 @@ export function adviseGoingBack(
   }
   if (isApplyEnough(facts, previousOf))
     return { text: `${edit}${describeApply(edit !== '')}`, remedy: remedyOf(APPLY) };
-  const isDowngrade = facts.hosts.some((host) => isOlderThan(previousOf(host), host.node?.version ?? ''));
+  const isDowngrade = facts.hosts.some((host) => isOlderThan(previousOf(host), host.nodeVersion));
   const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: withIgnoredChecks('upgrade-path') } : upgrade;
   // An upgrade records no commit.
   return {
@@ -140,7 +142,7 @@ function isApplyEnough(facts: Facts, previousOf: (host: HostFacts) => string): b
   const continues = upgradesOnApply(facts) && currentMaintenance(facts)?.host === null && failed?.isInService !== false;
   if (repaired === undefined && !continues) return false;
   return facts.hosts.every((host) => {
-    const [running, wanted] = [host.node?.version ?? '', previousOf(host)];
+    const [running, wanted] = [host.nodeVersion, previousOf(host)];
     if (isOlderThan(wanted, running)) return host === repaired;
     return !isOlderThan(running, wanted) || !isHalted(facts, wanted);
   });
@@ -168,7 +170,7 @@ function describeAge({ state }: Facts, savedAt: number | null): string {
 
 /** The version was reverted, although `server` cannot go back in place. */
 export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: MaintenanceCommand): string {
-  const running = server.node?.version ?? '';
+  const running = server.nodeVersion;
   const failed = findFailedNode(facts);
   const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
   const haveServersFinished = servers.every((host) => runsVersion(host, running));
@@ -178,8 +180,8 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
   );
   if (first !== undefined && (failed === undefined || isAgent(failed)) && haveServersFinished) {
     const agents = [first, ...others] as const;
-    const edit = `declare ${spellForInventory(server.host, running)} again for the cluster, and ${declareAgainFor(agents, targetVersionOf(first) ?? '')}, and `;
-    const declaredOf = (host: HostFacts): string => (agents.includes(host) ? (targetVersionOf(host) ?? '') : '');
+    const edit = `declare ${spellForInventory(server.host, running)} again for the cluster, and ${declareAgainFor(agents, targetVersionOf(first))}, and `;
+    const declaredOf = (host: HostFacts): string => (agents.includes(host) ? targetVersionOf(host) : '');
     return `${cause} To take the agents back, ${adviseGoingBack(facts, upgrade, declaredOf, edit).text}`;
   }
   const restore = describeRestore(facts);
@@ -202,14 +204,14 @@ export function strandedReleaseNotes(facts: Facts): readonly (Note & { readonly 
   return facts.hosts.flatMap((host) => {
     const release = findUnstartedRelease(facts, host);
     if (release === null || currentMaintenance(facts)?.active?.host === host.name) return [];
-    const previous = host.node?.version ?? '';
+    const previous = host.nodeVersion;
     const declare =
       isAgent(host) || findServerPastReturn(facts, () => previous)
         ? declareAgainFor([host], previous)
         : `declare ${spellForInventory(host.host, previous)} again`;
-    const declared = targetVersionOf(host) ?? '';
+    const declared = targetVersionOf(host);
     const isFixDeclared = isOlderThan(release, declared) && minorReleaseOf(release) === minorReleaseOf(declared);
-    const edit = runsVersion(host, targetVersionOf(host)) || isFixDeclared ? '' : `${declare}, and `;
+    const edit = runsVersion(host) || isFixDeclared ? '' : `${declare}, and `;
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name } as const;
     const commands = awaitsRepair(facts, host) && (edit || !isHalted(facts, declared)) ? [APPLY] : [upgrade, APPLY];
     const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${quoteCommands(...commands)}.`;

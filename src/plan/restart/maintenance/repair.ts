@@ -12,6 +12,7 @@ import {
   isOperatorsUpgrade,
   listTriedReleases,
   runsNewerVersion,
+  targetVersionOf,
 } from '../../../state/upgrade/progress.js';
 import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
 import { verifyRestart } from '../node-restart.js';
@@ -22,7 +23,6 @@ import { checkPathOfFailedNode } from './failed-node.js';
 import { adviseOnOnlyServer } from './failed-upgrade.js';
 import { awaitsRepair, findServerPastReturn } from './go-back.js';
 import { halt, replaceRelease } from './roll-back.js';
-import { targetVersionOf } from './select-hosts.js';
 import { describeUnfinished, findNewTarget } from './unfinished.js';
 
 // If an upgrade has left a node down and another version has since been declared for it, an apply installs that version
@@ -58,7 +58,7 @@ export function planRepairOfFailedNode(facts: Facts): NextSteps | null {
 /** Whether the node is down since an upgrade, and is declared with a release that has not failed. */
 function hasOtherRelease(facts: Facts, host: HostFacts): boolean {
   const declared = targetVersionOf(host);
-  if (declared === null || host.wasStarted || !awaitsRepair(facts, host)) return false;
+  if (declared === '' || host.wasStarted || !awaitsRepair(facts, host)) return false;
   if (facts.state.intent.failedHosts !== undefined) return false;
   const tried = listTriedReleases(facts, host);
   // A run may be killed on its way back, so the node's previous release can be installed any number of times.
@@ -70,7 +70,7 @@ function hasOtherRelease(facts: Facts, host: HostFacts): boolean {
 /** Why the node may not get its declared release. Going back is safe unless a datastore has to be restored. */
 function checkPath(facts: Facts, host: HostFacts): readonly Refusal[] {
   const record = currentMaintenance(facts);
-  const server = findServerPastReturn(facts, (each) => targetVersionOf(each) ?? '');
+  const server = findServerPastReturn(facts, (each) => targetVersionOf(each));
   if (server === undefined) return runsNewerVersion(host) ? [] : checkPathOfFailedNode(facts, host);
   if (record !== null) return [{ ...describeUnfinished(facts, record), hosts: [host.name] }];
   return checkHostEndStates(facts, [host]);
@@ -86,7 +86,7 @@ export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | nul
   const [obstacle] = hasOtherRelease(facts, host) ? checkPath(facts, host) : [];
   if (obstacle !== undefined) return obstacle;
   // Once another version is declared, the log of the one that failed no longer matters.
-  const isTried = listTriedReleases(facts, host).some((each) => !versionsDiffer(each, targetVersionOf(host) ?? ''));
+  const isTried = listTriedReleases(facts, host).some((each) => !versionsDiffer(each, targetVersionOf(host)));
   // An offline plan has no log to show.
   if ((findNewTarget(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
     return { ...describeUnfinished(facts, record), hosts: [host.name] };

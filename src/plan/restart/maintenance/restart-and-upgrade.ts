@@ -11,6 +11,7 @@ import {
   hasUnfinishedUpgrade,
   hasUpgradeFailed,
   runsOlderVersion,
+  targetVersionOf,
 } from '../../../state/upgrade/progress.js';
 import { canGoBackFromNow, nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { namesOf } from '../../../text/lists.js';
@@ -43,7 +44,6 @@ import {
   retargetsRecord,
   selectHosts,
   stillListed,
-  targetVersionOf,
 } from './select-hosts.js';
 import { describeDeferred, describeUnfinished } from './unfinished.js';
 

@@ -1,5 +1,4 @@
 import { type Cluster, ROLES } from '../../../fleet/fleet.js';
-import { parseK3sVersion } from '../../../fleet/k3s-version.js';
 import { COMMANDS } from '../../../operations/command-properties.js';
 import type { MaintenanceRecord } from '../../../operations/restart-record.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
@@ -9,21 +8,15 @@ import { isDeferred } from '../../../state/lost-hosts/absence.js';
 import { wasServer } from '../../../state/lost-hosts/deferred-work.js';
 import { memoize } from '../../../state/memoize.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { formatTarget, runsNewerVersion } from '../../../state/upgrade/progress.js';
+import { formatTarget, runsNewerVersion, runsVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
-import { runsVersion } from '../node-restart-checks.js';
 
 // Which hosts a restart or an upgrade covers, and in which order.
-
-/** Null unless the inventory declares an exact release. */
-export function targetVersionOf({ host }: HostFacts): string | null {
-  return parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? null;
-}
 
 export function needsUpgrade(host: HostFacts, { mode, host: named }: MaintenanceRequest): boolean {
   // While k3s does not start, the Node shows the last release that did, and not the one that is installed.
   const isVersionInDoubt = host.name === named && host.keepsExiting;
-  return COMMANDS[mode].upgrades && (isVersionInDoubt || !runsVersion(host, targetVersionOf(host)));
+  return COMMANDS[mode].upgrades && (isVersionInDoubt || !runsVersion(host));
 }
 
 /** A restart covers every selected host, and an upgrade only those on another version. */
@@ -127,5 +120,5 @@ export function retargetsRecord(
   const { mode, host, target } = buildInvocation(facts, request);
   if (request.usesCommand || record.usesCommand) return false;
   if (mode !== record.mode || host !== record.host || target === record.target) return false;
-  return listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== null);
+  return listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== '');
 }

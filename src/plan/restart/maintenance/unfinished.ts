@@ -1,6 +1,5 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
 import { withArticle } from '../../../fleet/fleet.js';
-import { parseK3sVersion } from '../../../fleet/k3s-version.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
 import type { Note, Refusal } from '../../../operations/refusal.js';
 import {
@@ -25,11 +24,12 @@ import {
   hasUpgradeFailed,
   listHaltedHosts,
   runsNewerVersion,
+  runsVersion,
+  targetVersionOf,
 } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
-import { runsVersion } from '../node-restart-checks.js';
 import {
   adviseGoingBack,
   adviseKeepingRelease,
@@ -38,7 +38,7 @@ import {
   type RecordAdvice,
   strandedReleaseNotes,
 } from './go-back.js';
-import { buildInvocation, retargetsRecord, targetVersionOf } from './select-hosts.js';
+import { buildInvocation, retargetsRecord } from './select-hosts.js';
 
 // What every command says about a restart or an upgrade that has not finished.
 
@@ -70,7 +70,7 @@ export function describeUnfinished(
   const snapshot = target === null ? record.snapshot : recordedWayBack(facts).backup;
   // An agent that has caught up out of turn stays in the record until the next run.
   const hasCaughtUp = (host: HostFacts): boolean =>
-    host.name !== active?.host && host.isInService && runsVersion(host, parseK3sVersion(target ?? '')?.text ?? null);
+    host.name !== active?.host && host.isInService && runsVersion(host, target ?? '');
   const caughtUp = namesOf(facts.hosts.filter(hasCaughtUp));
   const pending = record.pending.filter((name) => !caughtUp.includes(name));
   const work = target === null ? 'A restart' : `An upgrade to ${target}`;
@@ -137,7 +137,7 @@ function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: st
 }
 
 function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead: string): RecordAdvice {
-  const declaredOf = (host: HostFacts): string => targetVersionOf(host) ?? '';
+  const declaredOf = (host: HostFacts): string => targetVersionOf(host);
   const server = findServerPastReturn(facts, declaredOf);
   if (server !== undefined) {
     const text = `The inventory now declares ${declaredOf(server)}, but ${adviseKeepingRelease(facts, server, resume(record))}`;

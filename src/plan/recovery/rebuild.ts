@@ -55,8 +55,8 @@ function planStages(facts: Facts, survivor: HostFacts): NextSteps {
   const hosts = facts.hosts.filter(
     (host) => isWritable(host) && host.desiredRole !== 'nobody' && identityBlocker(facts, host) === null,
   );
-  const agents = hosts.filter(isAgent);
-  const servers = hosts.filter((host) => host.desiredRole === 'server' && !isAgent(host));
+  const agents = hosts.filter(isRunningOrStoppedAgent);
+  const servers = hosts.filter((host) => host.desiredRole === 'server' && !isRunningOrStoppedAgent(host));
   const rejoins = planRejoins(facts, survivor, servers);
   const changes = [...rejoins.steps, ...agents.flatMap((host) => planFileUpdates(facts, host))];
   if (changes.length > 0 || rejoins.refused.length > 0) return { steps: changes, refused: rejoins.refused };
@@ -91,8 +91,8 @@ function rankForRejoin(host: HostFacts, survivor: HostFacts): number {
   return host.isUp('server') ? 2 : 3;
 }
 
-/** Includes an agent that was stopped, perhaps by a killed run of this recovery. */
-function isAgent(host: HostFacts): boolean {
+/** A killed run of this recovery may have stopped the agent. */
+function isRunningOrStoppedAgent(host: HostFacts): boolean {
   if (host.runningRole !== null) return host.runningRole === 'agent';
   return host.desiredRole === 'agent' && !host.hasFenceFile && host.service('agent')?.state !== 'absent';
 }
@@ -106,7 +106,7 @@ function isAgent(host: HostFacts): boolean {
 function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
   if (host.did('await-ready')) return [];
   const why = 'Every node must work with the recovered cluster.';
-  if (!isAgent(host)) return [step(host, { action: 'await-ready', role: 'server' }, why)];
+  if (!isRunningOrStoppedAgent(host)) return [step(host, { action: 'await-ready', role: 'server' }, why)];
   const steps: Step[] = [];
   // A snapshot may be from a time when the host was a server, or another machine.
   if (host.node?.hasServerMetadata) steps.push(step(host, { action: 'clean-node', of: 'server' }, why));

@@ -16,15 +16,15 @@ export function listIdleAgents(facts: Facts, steps: readonly Step[]): ReadonlySe
   if (host === undefined || steps.some((step) => step.host !== host.name || step.action === 'end-maintenance'))
     return new Set();
   // In an apply, the steps of a server may also change etcd's members.
-  const isRollout = isAgent(host) && (host.pendingActivation !== null || host.node?.beforeRestart !== undefined);
+  const isRollout = staysAgent(host) && (host.pendingActivation !== null || host.node?.beforeRestart !== undefined);
   if (!isRollout && facts.state.intent.maintenance === undefined) return new Set();
 
   // A Node stays Ready for a while after a crash, which would probably happen to the next node too.
   const previous = facts.state.observed.done.findLast(restartsService);
-  const others = facts.hosts.filter((each) => each !== host && each.name !== previous?.host && isAgent(each));
+  const others = facts.hosts.filter((each) => each !== host && each.name !== previous?.host && staysAgent(each));
   return new Set(namesOf(others.filter((each) => (each.current !== null) === (each.node?.ready === true))));
 }
 
-function isAgent({ desiredRole, isMember }: HostFacts): boolean {
+function staysAgent({ desiredRole, isMember }: HostFacts): boolean {
   return desiredRole === 'agent' && !isMember;
 }

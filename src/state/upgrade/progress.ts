@@ -43,6 +43,11 @@ export function runsNewerVersion(host: HostFacts): boolean {
   return !host.entry.leaving && isOlderThan(host.declaredVersion, host.nodeVersion);
 }
 
+/** The host has no etcd member and runs no server, whatever its declared role. It therefore has no datastore in use. */
+export function hasNoServer(host: HostFacts): boolean {
+  return !host.isMember && !host.isUp('server');
+}
+
 /** The server that the operator has to upgrade before fleet-role upgrades the other nodes, if there is one. */
 export function findManualUpgrade({ hosts }: Facts): HostFacts | undefined {
   return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));

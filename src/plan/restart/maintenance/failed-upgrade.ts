@@ -10,17 +10,10 @@ import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { isHalted, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
+import { hasNoServer, isHalted, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
-import {
-  adviseGoingBack,
-  declareAgainFor,
-  describeApply,
-  describeRestore,
-  describeWayBack,
-  isAgent,
-} from './go-back.js';
+import { adviseGoingBack, declareAgainFor, describeApply, describeRestore, describeWayBack } from './go-back.js';
 import { findUnfinishedUpgrade, isRepairBackwards, isSafeToRollBack } from './roll-back.js';
 
 // The two choices after a run has failed on the node that it was upgrading: to try again, or to give the release up.
@@ -75,11 +68,11 @@ function adviseGivingUp(
   // No Node could be read before the run, because an earlier release had taken the API down.
   if (own === undefined) return `declare the last one that worked, and ${describeApply(true)}`;
   // This server may have got a release that then failed on the next one.
-  const previous = !isAgent(host) && isHalted(facts, own) ? oldestOf([own, recordedWayBack(facts).release]) : own;
+  const previous = !hasNoServer(host) && isHalted(facts, own) ? oldestOf([own, recordedWayBack(facts).release]) : own;
   const then = isRestored ? '.' : `, and ${describeApply(true)}`;
   // After a revert, the next playbook run would downgrade the servers.
-  const hasNewerServer = facts.hosts.some((each) => !isAgent(each) && isOlderThan(previous, each.nodeVersion));
-  if (isAgent(host) && hasNewerServer) {
+  const hasNewerServer = facts.hosts.some((each) => !hasNoServer(each) && isOlderThan(previous, each.nodeVersion));
+  if (hasNoServer(host) && hasNewerServer) {
     const waiting = facts.hosts.filter(
       (each) => each !== host && runsOlderVersion(each) && runsVersion(each, previous),
     );

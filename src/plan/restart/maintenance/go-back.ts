@@ -20,6 +20,7 @@ import { currentMaintenance } from '../../../state/restart/maintenance-progress.
 import {
   findFailedNode,
   findUnstartedRelease,
+  hasNoServer,
   isDown,
   isHalted,
   listTriedReleases,
@@ -47,13 +48,9 @@ export interface RecordAdvice {
 
 /** The release that the failed node returns to; null if none is on record. An agent may have had one of its own. */
 function findPreviousVersion(facts: Facts, { active, target }: MaintenanceRecord, failed: HostFacts): string | null {
-  const own = isAgent(failed) && active?.host === failed.name ? active.version : undefined;
+  const own = hasNoServer(failed) && active?.host === failed.name ? active.version : undefined;
   const version = own ?? recordedWayBack(facts).release;
   return target?.split(', ').some((each) => isOlderThan(version, each)) ? version : null;
-}
-
-export function isAgent(host: HostFacts): boolean {
-  return !host.isMember && !host.isUp('server');
 }
 
 /** The edit that gives only these hosts a version, as an imperative clause. */
@@ -72,7 +69,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
   // The agents that still wait would get the release next. A server that has failed may have been demoted since.
   const affected = [...new Set([failed, ...listUnfinishedHosts(facts, record)])];
   const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
-  if (first === undefined || !affected.every(isAgent) || targetVersionOf(failed) === '') {
+  if (first === undefined || !affected.every(hasNoServer) || targetVersionOf(failed) === '') {
     const edit = `declare ${spellForInventory(failed.host, previous)} again, and `;
     return adviseGoingBack(facts, upgrade, () => previous, edit).text;
   }
@@ -85,7 +82,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
 export function findServerPastReturn(facts: Facts, previousOf: (host: HostFacts) => string): HostFacts | undefined {
   return facts.hosts.find((host) => {
     const [running, previous] = [host.nodeVersion, previousOf(host)];
-    return !isAgent(host) && isOlderThan(previous, running) && !mayGoBackInPlace(running, previous, host.isMember);
+    return !hasNoServer(host) && isOlderThan(previous, running) && !mayGoBackInPlace(running, previous, host.isMember);
   });
 }
 
@@ -172,13 +169,13 @@ function describeAge({ state }: Facts, savedAt: number | null): string {
 export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: MaintenanceCommand): string {
   const running = server.nodeVersion;
   const failed = findFailedNode(facts);
-  const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
+  const servers = facts.hosts.filter((host) => host !== server && !hasNoServer(host));
   const haveServersFinished = servers.every((host) => runsVersion(host, running));
   const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
   const [first, ...others] = facts.hosts.filter(
-    (host) => isAgent(host) && !host.entry.leaving && (host === failed || !runsVersion(host, running)),
+    (host) => hasNoServer(host) && !host.entry.leaving && (host === failed || !runsVersion(host, running)),
   );
-  if (first !== undefined && (failed === undefined || isAgent(failed)) && haveServersFinished) {
+  if (first !== undefined && (failed === undefined || hasNoServer(failed)) && haveServersFinished) {
     const agents = [first, ...others] as const;
     const edit = `declare ${spellForInventory(server.host, running)} again for the cluster, and ${declareAgainFor(agents, targetVersionOf(first))}, and `;
     const declaredOf = (host: HostFacts): string => (agents.includes(host) ? targetVersionOf(host) : '');
@@ -191,10 +188,10 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
 
 /** The next playbook run installs what is declared, so that must not be older than what a datastore needs. */
 export function adviseOnHalted(facts: Facts, halted: readonly [HostFacts, ...HostFacts[]]): string {
-  if (halted.every(isAgent))
+  if (halted.every(hasNoServer))
     return `Declare a later release, or ${declareAgainFor(halted, halted[0].node?.version ?? '')}.`;
   // Some servers may have got an earlier release that then failed on the next one.
-  const previous = oldestOf(halted.flatMap((host) => (isAgent(host) ? [] : (host.node?.version ?? []))));
+  const previous = oldestOf(halted.flatMap((host) => (hasNoServer(host) ? [] : (host.node?.version ?? []))));
   if (findServerPastReturn(facts, () => previous) !== undefined) return 'Declare a later release.';
   return `Declare ${spellForInventory(halted[0].host, previous)} again or a later release.`;
 }
@@ -206,7 +203,7 @@ export function strandedReleaseNotes(facts: Facts): readonly (Note & { readonly 
     if (release === null || currentMaintenance(facts)?.active?.host === host.name) return [];
     const previous = host.nodeVersion;
     const declare =
-      isAgent(host) || findServerPastReturn(facts, () => previous)
+      hasNoServer(host) || findServerPastReturn(facts, () => previous)
         ? declareAgainFor([host], previous)
         : `declare ${spellForInventory(host.host, previous)} again`;
     const declared = targetVersionOf(host);

@@ -59,7 +59,7 @@ export function formatTarget(hosts: readonly Host[]): string {
 }
 
 /** The exact releases among the versions that the cluster has stored. */
-function listReleases(target: string | null | undefined): readonly string[] {
+export function listReleases(target: string | null | undefined): readonly string[] {
   return (target?.split(', ') ?? []).filter((each) => parseK3sVersion(each) !== null);
 }
 

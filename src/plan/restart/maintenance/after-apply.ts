@@ -11,11 +11,10 @@ import {
   listHaltedHosts,
   runsNewerVersion,
   runsOlderVersion,
-  targetVersionOf,
   upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
-import { adviseOnHalted, findServerPastReturn } from './go-back.js';
+import { adviseOnHalted, findServerNeedingRestore } from './go-back-advice.js';
 import { isLeftForLater, listUnfinishedHosts, retargetsRecord } from './select-hosts.js';
 import { describeUnfinished } from './unfinished.js';
 
@@ -60,9 +59,9 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
     // A node that failed last has its version already, so it is not among the halted hosts.
     const failed = findFailedNode(facts);
     const isStillFailed = failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
-    const isPastReturn = findServerPastReturn(facts, (host) => targetVersionOf(host)) !== undefined;
+    const needsRestore = findServerNeedingRestore(facts) !== undefined;
     const needsDowngrade =
-      isPastReturn ||
+      needsRestore ||
       listUnfinishedHosts(facts, record).some(runsNewerVersion) ||
       (failed !== undefined && runsNewerVersion(failed));
     const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;

@@ -9,7 +9,7 @@ import { findPeerFaults, findUpgradeFaults } from '../../../state/upgrade/faults
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
 import { hasNoServer, runsOlderVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
 import { refuse } from '../node-restart-checks.js';
-import { declareAgainFor } from './go-back.js';
+import { declareAgainFor } from './go-back-advice.js';
 
 // Whether a node on which an upgrade has failed may get the declared release, ahead of all other nodes.
 

@@ -1,5 +1,4 @@
 import { isOlderThan, oldestOf } from '../../../fleet/k3s-version.js';
-import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { BACKUPS, PUT_BACK_GUIDE } from '../../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../../messages/manual.js';
 import { byFrontEnd } from '../../../messages/option-names.js';
@@ -10,10 +9,17 @@ import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { hasNoServer, isHalted, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
+import { hasNoServer, isHalted, listReleases, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
-import { adviseGoingBack, declareAgainFor, describeApply, describeRestore, describeWayBack } from './go-back.js';
+import {
+  declareAgain,
+  declareAgainFor,
+  describeApplyAfterEdit,
+  describeRestore,
+  describeTakingAllBack,
+  describeWayBack,
+} from './go-back-advice.js';
 import { findUnfinishedUpgrade, isRepairBackwards, isSafeToRollBack } from './roll-back.js';
 
 // The two choices after a run has failed on the node that it was upgrading: to try again, or to give the release up.
@@ -66,10 +72,10 @@ function adviseGivingUp(
   const record = currentMaintenance(facts);
   if (record?.active?.host === host.name) return describeWayBack(facts, record, command);
   // No Node could be read before the run, because an earlier release had taken the API down.
-  if (own === undefined) return `declare the last one that worked, and ${describeApply(true)}`;
+  if (own === undefined) return `declare the last one that worked, and ${describeApplyAfterEdit()}`;
   // This server may have got a release that then failed on the next one.
   const previous = !hasNoServer(host) && isHalted(facts, own) ? oldestOf([own, recordedWayBack(facts).release]) : own;
-  const then = isRestored ? '.' : `, and ${describeApply(true)}`;
+  const then = isRestored ? '.' : `, and ${describeApplyAfterEdit()}`;
   // After a revert, the next playbook run would downgrade the servers.
   const hasNewerServer = facts.hosts.some((each) => !hasNoServer(each) && isOlderThan(previous, each.nodeVersion));
   if (hasNoServer(host) && hasNewerServer) {
@@ -79,17 +85,11 @@ function adviseGivingUp(
     return `${declareAgainFor([host, ...waiting], previous)}${then}`;
   }
   // An apply does not take back the nodes on which the release works.
-  if (hasNewerServer)
-    return adviseGoingBack(
-      facts,
-      command,
-      () => previous,
-      `declare ${spellForInventory(host.host, previous)} again, and `,
-    ).text;
+  if (hasNewerServer) return describeTakingAllBack(facts, command, host, previous);
   // If this release was to fix another, its revert would declare that one again.
-  const halted = facts.members.record?.haltedUpgrade?.split(', ') ?? [];
+  const halted = listReleases(facts.members.record?.haltedUpgrade);
   const isOnlyFailure = halted.every((each) => each === release || !isOlderThan(previous, each));
-  return isOnlyFailure ? `revert its commit${then}` : `declare ${spellForInventory(host.host, previous)} again${then}`;
+  return isOnlyFailure ? `revert its commit${then}` : `${declareAgain(host, previous)}${then}`;
 }
 
 /** A new minor release has taken the API down. `restore` is the advice on the recorded backup, if that is known. */

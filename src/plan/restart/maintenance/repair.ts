@@ -21,7 +21,7 @@ import { finishRestart } from '../node-restart-finish.js';
 import { planSnapshot } from './build-restart.js';
 import { checkPathOfFailedNode } from './failed-node.js';
 import { adviseOnOnlyServer } from './failed-upgrade.js';
-import { awaitsRepair, findServerPastReturn } from './go-back.js';
+import { awaitsRepair, findServerNeedingRestore } from './go-back-advice.js';
 import { halt, replaceRelease } from './roll-back.js';
 import { describeUnfinished, findNewTarget } from './unfinished.js';
 
@@ -70,7 +70,7 @@ function hasOtherRelease(facts: Facts, host: HostFacts): boolean {
 /** Why the node may not get its declared release. Going back is safe unless a datastore has to be restored. */
 function checkPath(facts: Facts, host: HostFacts): readonly Refusal[] {
   const record = currentMaintenance(facts);
-  const server = findServerPastReturn(facts, (each) => targetVersionOf(each));
+  const server = findServerNeedingRestore(facts);
   if (server === undefined) return runsNewerVersion(host) ? [] : checkPathOfFailedNode(facts, host);
   if (record !== null) return [{ ...describeUnfinished(facts, record), hosts: [host.name] }];
   return checkHostEndStates(facts, [host]);

@@ -34,10 +34,10 @@ import {
   adviseGoingBack,
   adviseKeepingRelease,
   describeWayBack,
-  findServerPastReturn,
+  findServerNeedingRestore,
   type RecordAdvice,
-  strandedReleaseNotes,
-} from './go-back.js';
+  unstartedReleaseNote,
+} from './go-back-advice.js';
 import { buildInvocation, retargetsRecord } from './select-hosts.js';
 
 // What every command says about a restart or an upgrade that has not finished.
@@ -137,21 +137,18 @@ function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: st
 }
 
 function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead: string): RecordAdvice {
-  const declaredOf = (host: HostFacts): string => targetVersionOf(host);
-  const server = findServerPastReturn(facts, declaredOf);
+  const server = findServerNeedingRestore(facts);
   if (server !== undefined) {
-    const text = `The inventory now declares ${declaredOf(server)}, but ${adviseKeepingRelease(facts, server, resume(record))}`;
+    const text = `The inventory now declares ${targetVersionOf(server)}, but ${adviseKeepingRelease(facts, server, resume(record))}`;
     return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
   }
   // The revert of a commit may also take back the role change that preceded its upgrade. A restart changes no role,
   // and a role change would start the same release.
   const failed = findFailedNode(facts);
   const role = failed?.isInService ? null : failed?.runningRole;
-  const edit =
-    failed && role && role !== failed.desiredRole
-      ? `first keep ${failed.name} ${withArticle(role)} in the inventory, and `
-      : '';
-  const { text, remedy } = adviseGoingBack(facts, resume(record), declaredOf, edit);
+  const changesRole = failed && role && role !== failed.desiredRole;
+  const edit = changesRole ? `first keep ${failed.name} ${withArticle(role)} in the inventory` : '';
+  const { text, remedy } = adviseGoingBack(facts, resume(record), targetVersionOf, edit);
   return { text: `${lead} ${text}`, remedy: { ...(edit ? MANUAL : remedy), fallback: [abandon(record)] } };
 }
 
@@ -214,7 +211,8 @@ function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly Hos
 
 export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
   const record = currentMaintenance(facts);
-  return [...strandedReleaseNotes(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
+  const unstarted = facts.hosts.flatMap((host) => unstartedReleaseNote(facts, host) ?? []);
+  return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 
 /** A rejoin would remove the server's member, and then fail to start the same release. */

@@ -28,6 +28,14 @@ export interface MaintenanceRecord {
   readonly active: ActiveHost | null;
 }
 
+/** Whether the record is from the same command with the same HOST argument. */
+export function isRecordOf(
+  record: MaintenanceRecord,
+  { mode, host }: Pick<MaintenanceRecord, 'mode' | 'host'>,
+): boolean {
+  return record.mode === mode && record.host === host;
+}
+
 /** What the servers return to if an upgrade fails. It outlasts the record of any one attempt. */
 export interface WayBack {
   /** The last k3s release that was verified on all servers. */

@@ -78,7 +78,7 @@ export class Facts {
 
   #build(entry: DesiredHost): HostFacts {
     const declared = new HostFacts(this.state, this.members, entry);
-    const outOfTurn = outOfTurnEntry(this.state, this.members, declared);
+    const outOfTurn = outOfTurnEntry(this, declared);
     return outOfTurn === null ? declared : new HostFacts(this.state, this.members, outOfTurn);
   }
 

@@ -10,8 +10,8 @@ import { currentMaintenance } from '../../state/restart/maintenance-progress.js'
 import { runOf } from '../../state/run-kind.js';
 import type { PlannedStep } from '../planned-step.js';
 import { mayHaveStarted } from '../recovery/abandon.js';
+import { retargetsRecord } from '../restart/maintenance/match-record.js';
 import { computeOutcome } from '../restart/maintenance/outcome.js';
-import { retargetsRecord } from '../restart/maintenance/select-hosts.js';
 import {
   ADOPTION,
   type ApplyGoal,

@@ -12,7 +12,7 @@ import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
 import { makePlan } from '../../plan/make-plan.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { isUpgradeDue } from '../../plan/restart/maintenance/after-apply.js';
-import { retargetsRecord } from '../../plan/restart/maintenance/select-hosts.js';
+import { retargetsRecord } from '../../plan/restart/maintenance/match-record.js';
 import type { Intent } from '../../state/cluster-state.js';
 import { type Desired, hostsToContact } from '../../state/desired.js';
 import { Facts } from '../../state/facts.js';

@@ -1,4 +1,9 @@
-import type { ActiveHost, MaintenanceRecord, NodeBeforeRestart } from '../../operations/restart-record.js';
+import {
+  type ActiveHost,
+  isRecordOf,
+  type MaintenanceRecord,
+  type NodeBeforeRestart,
+} from '../../operations/restart-record.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 
@@ -12,16 +17,15 @@ export function currentMaintenance({ members, state }: Facts): MaintenanceRecord
   if (record === null || request === undefined) return record;
   // A run that continues a restart may be the first to allow unchanged nodes. The option is added to the record, so
   // that it is stored, and so that advice to continue includes it.
-  const continuesRecord = record.mode === request.mode && record.host === request.host;
-  if (continuesRecord && record.usesCommand && request.allowsUnchanged) return { ...record, allowsUnchanged: true };
-  return record;
+  const addsOption = isRecordOf(record, request) && record.usesCommand && request.allowsUnchanged;
+  return addsOption ? { ...record, allowsUnchanged: true } : record;
 }
 
 /** The record in which this run stores its progress. An upgrade out of turn leaves the stored one alone. */
 export function ownMaintenance(facts: Facts): MaintenanceRecord | null {
   const record = currentMaintenance(facts);
   const request = facts.state.intent.maintenance;
-  return record?.mode === request?.mode && record?.host === request?.host ? record : null;
+  return record && request && isRecordOf(record, request) ? record : null;
 }
 
 /** The time until which another run's command may be changing the active host; null if none can be. */

@@ -15,7 +15,8 @@ import {
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { adviseOnHalted, findServerNeedingRestore } from './go-back-advice.js';
-import { isLeftForLater, listUnfinishedHosts, retargetsRecord } from './select-hosts.js';
+import { retargetsRecord } from './match-record.js';
+import { isLeftForLater, listUnfinishedHosts } from './select-hosts.js';
 import { describeUnfinished } from './unfinished.js';
 
 // When an apply ends with an upgrade. That upgrade is the one that `fleet-role upgrade` makes, with one difference: any

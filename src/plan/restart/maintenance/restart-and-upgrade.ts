@@ -32,18 +32,16 @@ import {
   nodeOperationBlockers,
 } from './checks.js';
 import { checkPathOfFailedNode } from './failed-node.js';
+import { continuesRecord, findTarget, retargetsRecord } from './match-record.js';
 import { planOutOfTurn } from './out-of-turn.js';
 import { planRepairInOutage } from './repair.js';
 import {
-  buildInvocation,
-  continuesRecord,
   isLeftForLater,
+  listPendingNames,
   listUnfinishedHosts,
   needsMaintenance,
   needsUpgrade,
-  retargetsRecord,
   selectHosts,
-  stillListed,
 } from './select-hosts.js';
 import { describeDeferred, describeUnfinished } from './unfinished.js';
 
@@ -134,8 +132,12 @@ function writeRecord(
 }
 
 function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): MaintenanceRecord {
+  const { mode, host, usesCommand } = request;
   return {
-    ...buildInvocation(facts, request),
+    mode,
+    host,
+    usesCommand,
+    target: findTarget(facts, request),
     ...(request.allowsUnchanged && { allowsUnchanged: true }),
     clusters: request.clusters,
     snapshot: null,
@@ -287,7 +289,7 @@ function planVerification(
 /** Uncordons the node, waits for its workloads and records it as finished. */
 function finishHost(facts: Facts, request: MaintenanceRequest, host: HostFacts, record: MaintenanceRecord): NextSteps {
   const { active, finished, unchanged = [] } = record;
-  const pending = stillListed(facts, record.pending).filter((name) => name !== host.name);
+  const pending = listPendingNames(facts, record).filter((name) => name !== host.name);
   let updated: MaintenanceRecord = { ...record, pending, finished: [...finished, host.name], active: null };
   const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
   if (keptRunning) updated = { ...updated, unchanged: [...unchanged, host.name] };

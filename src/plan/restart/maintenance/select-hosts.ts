@@ -8,10 +8,39 @@ import { isDeferred } from '../../../state/lost-hosts/absence.js';
 import { wasServer } from '../../../state/lost-hosts/deferred-work.js';
 import { memoize } from '../../../state/memoize.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { formatTarget, runsNewerVersion, runsVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
-import { namesOf } from '../../../text/lists.js';
+import { runsNewerVersion, runsVersion } from '../../../state/upgrade/progress.js';
 
-// Which hosts a restart or an upgrade covers, and in which order.
+// Which hosts `restart` and `upgrade` work on, and in which order. A run that begins selects them from the inventory,
+// and stores them in the cluster's record. From then on, it follows that record.
+//
+// For example, n1 to n3 are servers, and n1 leads etcd. The agent n4 is asleep, and n5 runs the declared release
+// already. An upgrade selects n2, n3, n1 and n4, and leaves n4 in the record for a later run.
+
+/** The hosts that a new run restarts, in order. */
+export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
+  const selected = facts.hosts.filter((host) => isSelected(facts, host, request));
+  // Each restart of the etcd leader costs an election, so it is the last server.
+  const isLeader = ({ name }: HostFacts): boolean => name === facts.state.observed.leader;
+  const leaderLast = selected.toSorted((a, b) => Number(isLeader(a)) - Number(isLeader(b)));
+  return ROLES.flatMap((role) => leaderLast.filter(({ desiredRole }) => desiredRole === role));
+}
+
+function isSelected(facts: Facts, host: HostFacts, request: MaintenanceRequest): boolean {
+  // The upgrade that ends an apply downgrades no node.
+  if (!needsMaintenance(host, request) || (request.followsApply && runsNewerVersion(host))) return false;
+  if (request.host !== null) return host.name === request.host;
+  // A restart leaves out the Headscale server. An upgrade cannot, because no agent may overtake a server, so it selects
+  // that server and is refused.
+  if (host.needsManualRestart) return COMMANDS[request.mode].upgrades;
+  const isLostServer = host.current === null && wasServer(host) && isDeferred(facts, host);
+  const awaitsInstallation = host.current !== null && host.node === null && !host.isProvisioned;
+  return !isLostServer && !awaitsInstallation;
+}
+
+/** A restart has work to do on every host, and an upgrade only on those with another version. */
+export function needsMaintenance(host: HostFacts, request: MaintenanceRequest): boolean {
+  return !COMMANDS[request.mode].upgrades || needsUpgrade(host, request);
+}
 
 export function needsUpgrade(host: HostFacts, { mode, host: named }: MaintenanceRequest): boolean {
   // While k3s does not start, the Node shows the last release that did, and not the one that is installed.
@@ -19,106 +48,32 @@ export function needsUpgrade(host: HostFacts, { mode, host: named }: Maintenance
   return COMMANDS[mode].upgrades && (isVersionInDoubt || !runsVersion(host));
 }
 
-/** A restart covers every selected host, and an upgrade only those on another version. */
-export function needsMaintenance(host: HostFacts, request: MaintenanceRequest): boolean {
-  return !COMMANDS[request.mode].upgrades || needsUpgrade(host, request);
-}
-
-/** The hosts that the command covers, servers first. `named` is the host that the operator has named, if any. */
-function listCoveredHosts(hosts: readonly HostFacts[], named: string | null): readonly HostFacts[] {
-  const covered = named === null ? hosts : hosts.filter(({ name }) => name === named);
-  return ROLES.flatMap((role) => covered.filter(({ desiredRole }) => desiredRole === role));
-}
-
-/** The hosts to restart, in order. The upgrade that ends an apply downgrades no node. */
-export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
-  // Each restart of the etcd leader costs an election, so it is the last server.
-  const leaderRank = ({ name }: HostFacts): number => Number(name === facts.state.observed.leader);
-  const leaderLast = facts.hosts.toSorted((a, b) => leaderRank(a) - leaderRank(b));
-  return listCoveredHosts(leaderLast, request.host)
-    .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host, request))
-    .filter((host) => needsMaintenance(host, request) && !(request.followsApply && runsNewerVersion(host)));
-}
-
-/** A lost server, which may never return, an agent that still awaits its installation, or the Headscale server. */
-function isLeftOutUnlessNamed(facts: Facts, host: HostFacts, { mode }: MaintenanceRequest): boolean {
-  // No agent may overtake a server, so an upgrade cannot leave that one out. It is refused instead.
-  if (host.needsManualRestart) return !COMMANDS[mode].upgrades;
-  if (host.current === null) return wasServer(host) && isDeferred(facts, host);
-  return host.node === null && !host.isProvisioned;
-}
-
 const declaredRoles = memoize(({ hosts }: Cluster) => new Map(hosts.map(({ name, role }) => [name, role])));
 
 /**
- * Those of a record's `pending` hosts that the inventory still lists, servers first. This reads the inventory and not
+ * The record's pending hosts that the inventory still lists, servers first. This reads the inventory and not
  * `facts.hosts`, which lacks some hosts when a subset of the cluster is planned.
  */
-export function stillListed({ state }: Facts, pending: readonly string[]): readonly string[] {
+export function listPendingNames({ state }: Facts, { pending }: MaintenanceRecord): readonly string[] {
   const roles = declaredRoles(state.desired.cluster);
   return ROLES.flatMap((role) => pending.filter((name) => roles.get(name) === role));
 }
 
-/** The unfinished hosts, in the order of their restarts. The node in progress may be down, so it goes first. */
-export function listUnfinishedHosts(facts: Facts, { pending, active }: MaintenanceRecord): readonly HostFacts[] {
-  const present = new Set(namesOf(facts.hosts));
-  const names = pending.filter((name) => present.has(name));
-  return stillListed(facts, names)
-    .flatMap((name) => facts.host(name) ?? [])
-    .toSorted((a, b) => Number(b.name === active?.host) - Number(a.name === active?.host));
+/** The record's pending hosts, in the order of their restarts. The node in progress may be down, so it goes first. */
+export function listUnfinishedHosts(facts: Facts, record: MaintenanceRecord): readonly HostFacts[] {
+  const planned = new Map(facts.hosts.map((host) => [host.name, host]));
+  const isInProgress = ({ name }: HostFacts): boolean => name === record.active?.host;
+  return listPendingNames(facts, record)
+    .flatMap((name) => planned.get(name) ?? [])
+    .toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)));
 }
 
-/**
- * An agent that does not answer or is taken out is left for a later run. The node in progress is not, because its
- * restart may be why it does not answer, unless it is a server that has been replaced since.
- */
+/** An agent that does not answer or is taken out stays in the record, and the run goes on without it. */
 export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
-  const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
   const active = currentMaintenance(facts)?.active;
-  return isAway && (active?.host !== host.name || active.member !== null);
-}
-
-const targetOfCluster = memoize(({ hosts }: Cluster) => formatTarget(hosts));
-
-/**
- * The versions that an upgrade of the `named` host, or of all hosts, installs. Like `stillListed`, this reads the
- * inventory: a subset that lacks the only agent with another version would otherwise seem to have a new target.
- */
-function findTarget({ state }: Facts, named: string | null): string {
-  const { cluster } = state.desired;
-  return named === null ? targetOfCluster(cluster) : formatTarget(cluster.hosts.filter(({ name }) => name === named));
-}
-
-/** The fields of the record that identify an invocation. */
-export function buildInvocation(
-  facts: Facts,
-  { mode, host, usesCommand }: Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand'>,
-): Pick<MaintenanceRecord, 'mode' | 'host' | 'target' | 'usesCommand'> {
-  const target = COMMANDS[mode].upgrades ? findTarget(facts, host) : null;
-  return { mode, host, usesCommand, target };
-}
-
-/**
- * Whether the request is the one that wrote the record. An upgrade may continue with or without a command, because the
- * version of each node shows the result. A restart may not, because a restart of k3s cannot stand in for a reboot.
- */
-export function continuesRecord(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): boolean {
-  const { mode, host, target, usesCommand } = buildInvocation(facts, request);
-  const isSameWork = COMMANDS[mode].upgrades ? target === record.target : usesCommand === record.usesCommand;
-  return mode === record.mode && host === record.host && isSameWork;
-}
-
-/**
- * Whether the request is the upgrade that wrote the record, but the inventory now declares other exact releases. The
- * operator's command may be unable to replace a release that it has half installed, so it never changes its target.
- */
-export function retargetsRecord(
-  facts: Facts,
-  request: Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand'>,
-  record: MaintenanceRecord,
-): boolean {
-  const { mode, host, target } = buildInvocation(facts, request);
-  if (request.usesCommand || record.usesCommand) return false;
-  if (mode !== record.mode || host !== record.host || target === record.target) return false;
-  return listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== '');
+  // The agent in progress may be silent because of its restart, so the run must not go on. A server in progress can be
+  // away only if it has been replaced since.
+  const isAgentInProgress = active?.host === host.name && active.member === null;
+  const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
+  return isAway && !isAgentInProgress;
 }

@@ -38,7 +38,7 @@ import {
   type RecordAdvice,
   unstartedReleaseNote,
 } from './go-back-advice.js';
-import { buildInvocation, retargetsRecord } from './select-hosts.js';
+import { findTarget, retargetsRecord } from './match-record.js';
 
 // What every command says about a restart or an upgrade that has not finished.
 
@@ -160,7 +160,7 @@ function mayPredateUpgrade({ members, state: { intent } }: Facts): boolean {
 /** The versions that the inventory declares, if they are no longer those of the recorded upgrade; otherwise null. */
 export function findNewTarget(facts: Facts, record: MaintenanceRecord): string | null {
   if (mayPredateUpgrade(facts)) return null;
-  const { target } = buildInvocation(facts, record);
+  const target = findTarget(facts, record);
   return target === record.target ? null : target;
 }
 

@@ -141,12 +141,11 @@ export function checkUnchanged(
   return refuse('not-verified', host, message);
 }
 
+/** A record in which a node's restart has begun. */
+export type RecordInProgress = MaintenanceRecord & { readonly active: ActiveHost };
+
 /** The operator's command could have replaced the datastore or removed the guards. */
-export function checkPreserved(
-  facts: Facts,
-  host: HostFacts,
-  record: MaintenanceRecord & { readonly active: ActiveHost },
-): readonly Refusal[] {
+export function checkPreserved(facts: Facts, host: HostFacts, record: RecordInProgress): readonly Refusal[] {
   const { name } = host;
   const member = facts.members.memberOf(host.host)?.name ?? null;
   // An apply may have promoted or demoted the node since its restart.

@@ -492,8 +492,8 @@ const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
   {
     name: 'upgrade: a merge spreads a release that has failed in a repair',
     file: 'src/reconcile/executor/run-record.ts',
-    from: 'return repair.release;',
-    to: 'return null;',
+    from: 'failedInRepair ?? failedLater',
+    to: 'failedLater',
     test: { file: 'test/model/failed-releases.test.ts', name: 'a fix whose workloads fail in the repair' },
   },
   {

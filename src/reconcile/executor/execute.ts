@@ -27,7 +27,9 @@ import { confirmationKey } from '../../operations/step-properties.js';
 import type { NextSteps } from '../../plan/host-plan.js';
 import { planRound } from '../../plan/plan-steps.js';
 import { stopsWorkingCluster } from '../../plan/recovery/rewind.js';
+import { findUnfinishedUpgrade, hasReleaseFailed } from '../../plan/restart/maintenance/roll-back.js';
 import { Scope } from '../../preflight/scope.js';
+import type { NodeUpgrade } from '../../state/cluster-state.js';
 import type { Facts } from '../../state/facts.js';
 import { runningTime } from '../../system/running-time.js';
 import type { Assessment } from '../assess/assess.js';
@@ -35,7 +37,7 @@ import type { ApplyOptions, ApplyResult } from './apply-options.js';
 import { acquireLock, type ClusterRun, createRun, releaseLock } from './cluster-run.js';
 import { executeBatch } from './execute-batch.js';
 import {
-  failUpgradeIfDown,
+  failIfDown,
   listRunningAgents,
   rollBackRoleChanges,
   rollBackUpgrade,
@@ -55,8 +57,8 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
     // A rollback needs to know which hosts were agents before the first step.
     const formerAgents = listRunningAgents(run);
     run.outcome.refusals = await converge(run);
-    await finish(run, formerAgents);
-    plan = buildFinalPlan(run);
+    const failedUpgrade = await finish(run, formerAgents);
+    plan = buildFinalPlan(run, failedUpgrade);
   } finally {
     await releaseLock(run);
   }
@@ -198,19 +200,22 @@ async function holdBackForPreflight({ view, steps, lock, preflight }: ClusterRun
 /**
  * Cleans up and records the outcome. `outcome.allowed` and `outcome.ending` are getters, which follow the failures so
  * far. For example, if the lock is lost during the rollback, `allowed.uncordons` turns false, because the cordons may
- * then belong to another run.
+ * then belong to another run. Returns the upgrade whose release has failed in this run, if there is one.
  */
-async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise<void> {
-  const { outcome, view } = run;
-  const upgrade = outcome.allowed.continues && outcome.ending !== 'finished' ? failUpgradeIfDown(run) : null;
+async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise<NodeUpgrade | null> {
+  const { outcome, view, steps } = run;
+  const upgrade = findUnfinishedUpgrade(view.start.facts, view.facts(), steps.started);
+  const isNodeDown = upgrade && outcome.allowed.continues && outcome.ending !== 'finished' && failIfDown(run, upgrade);
   // The logs come first, because the rollback may delete the unit that failed.
   if (outcome.allowed.diagnoses) await noteFailureLogs(run);
-  if (outcome.allowed.continues && upgrade !== null) await rollBackUpgrade(run, upgrade, converge);
+  if (outcome.allowed.continues && isNodeDown) await rollBackUpgrade(run, upgrade, converge);
   if (outcome.allowed.continues && view.policy.afterFailure === 'rolls-back')
     await rollBackRoleChanges(run, formerAgents, converge);
   if (outcome.allowed.uncordons) await uncordonAbandonedNodes(run);
   if (view.policy.recordsOutcome) await recordOutcome(run);
-  if (outcome.allowed.continues && outcome.ending !== 'finished') await recordHaltedUpgrade(run);
+  const failed = upgrade && hasReleaseFailed(view.start.facts, upgrade, outcome.failedHosts) ? upgrade : null;
+  if (outcome.allowed.continues && outcome.ending !== 'finished') await recordHaltedUpgrade(run, failed);
   if (view.policy.describesNodes && outcome.ending !== 'finished') noteNodeStates(run);
   if (outcome.ending === 'finished') await noteRemainingWork(run);
+  return failed;
 }

@@ -4,7 +4,7 @@
 // For example, n4 was drained for a promotion, and its server fails to start. The rollback makes n4 an agent again.
 
 import type { Refusal } from '../../operations/refusal.js';
-import { findUnfinishedUpgrade, isSafeToRollBack } from '../../plan/restart/maintenance/roll-back.js';
+import { isSafeToRollBack } from '../../plan/restart/maintenance/roll-back.js';
 import { hostsToRollBack, listNodesToUncordon } from '../../plan/role-change/rollback.js';
 import type { NodeUpgrade } from '../../state/cluster-state.js';
 import { isDown } from '../../state/upgrade/progress.js';
@@ -23,17 +23,16 @@ type Converge = (run: ClusterRun) => Promise<readonly Refusal[]>;
 
 /**
  * k3s may exit only after the waits, or fail to bring the API back, so that the run ends with a refusal. Its release
- * has failed all the same. Returns the upgrade that has left its node down, if one has.
+ * has failed all the same. Returns whether the upgrade has left its node down.
  */
-export function failUpgradeIfDown({ view, outcome, steps }: ClusterRun): NodeUpgrade | null {
+export function failIfDown({ view, outcome, steps }: ClusterRun, upgrade: NodeUpgrade): boolean {
   const facts = view.facts();
-  const upgrade = findUnfinishedUpgrade(view.start.facts, facts, steps.started);
-  const host = facts.host(upgrade?.host ?? '');
-  if (upgrade === null || host === undefined || !isDown(facts, host)) return null;
+  const host = facts.host(upgrade.host);
+  if (host === undefined || !isDown(facts, host)) return false;
   const last = steps.started.findLast((step) => step.host === host.name);
   if (last !== undefined && !outcome.failedHosts.includes(host.name))
     outcome.failAndSkipHost(last, `k3s ${upgrade.release} did not keep running on ${host.name}.`);
-  return upgrade;
+  return true;
 }
 
 /** Puts the previous release back on a node where the new one has not come up, if that is safe. */

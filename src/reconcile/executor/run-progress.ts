@@ -8,6 +8,7 @@ import { staleWatchNotes } from '../../plan/notes/sqlite-migration.js';
 import { type ClusterPlan, withPreflight } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
 import { withFailedUpgrade } from '../../plan/restart/maintenance/failed-upgrade.js';
+import type { NodeUpgrade } from '../../state/cluster-state.js';
 import type { ClusterRun } from './cluster-run.js';
 import type { Outline } from './run-view.js';
 
@@ -18,7 +19,7 @@ export function reportProgress(run: ClusterRun): void {
 }
 
 /** The plan of a run that has ended. */
-export function buildFinalPlan(run: ClusterRun): ClusterPlan {
+export function buildFinalPlan(run: ClusterRun, failedUpgrade: NodeUpgrade | null): ClusterPlan {
   const { view, outcome, givenUp } = run;
   // A host that has failed is not also reported as a refusal.
   const { failedHosts } = outcome;
@@ -29,7 +30,8 @@ export function buildFinalPlan(run: ClusterRun): ClusterPlan {
   const plan = assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
   // The run that holds the lock has gone on since this one observed the cluster.
   const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
-  return withFailedUpgrade({ ...plan, health }, view.start.facts, view.facts(), run.backups.at(-1), failedHosts);
+  if (failedUpgrade === null) return { ...plan, health };
+  return withFailedUpgrade({ ...plan, health }, failedUpgrade, view.start.facts, view.facts(), run.backups.at(-1));
 }
 
 function assemblePlan(

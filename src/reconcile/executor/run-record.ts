@@ -4,10 +4,11 @@
 // For example, before a run stops k3s on n3, it adds its commit and n3 to the pending work. If it is killed, the next
 // run knows that it has to verify n3. If it finishes, it records its commit and clears that work.
 
+import type { StepResult } from '../../operations/step-result.js';
 import { workAfterPartialRun, workAfterSuccess } from '../../plan/apply/pending-work.js';
 import { isConverged } from '../../plan/next-steps.js';
 import { unguardedServers } from '../../plan/plan.js';
-import { findUnfinishedUpgrade, isRepairBackwards } from '../../plan/restart/maintenance/roll-back.js';
+import type { NodeUpgrade } from '../../state/cluster-state.js';
 import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
@@ -54,12 +55,11 @@ async function checkReplicationAfterReset({ view, outcome, options }: ClusterRun
 }
 
 /** A recovery replaces a restored record as soon as it has the lock, because it may be abandoned at any later step. */
-export async function recordRestore({ view, outcome, options }: ClusterRun): Promise<void> {
-  const facts = view.facts();
+export async function recordRestore(run: ClusterRun): Promise<void> {
+  const facts = run.view.facts();
   if (facts.state.intent.recovery === undefined || !facts.members.recoveries.isRestoreUnfinished) return;
-  const result = await replaceRestoredRecord(facts, options.cluster);
-  if (!result.ok)
-    outcome.fail({ kind: 'not-recorded', reason: `Could not replace the restored apply record: ${result.reason}` });
+  const result = await replaceRestoredRecord(facts, run.options.cluster);
+  failUnlessWritten(run, result, 'replace the restored apply record');
 }
 
 /**
@@ -67,30 +67,25 @@ export async function recordRestore({ view, outcome, options }: ClusterRun): Pro
  * it. It may work again by the next merge, whose apply would then see nothing wrong with the release, so the failure is
  * stored.
  */
-export async function recordHaltedUpgrade(run: ClusterRun): Promise<void> {
-  const { view, lock, outcome, options } = run;
+export async function recordHaltedUpgrade(run: ClusterRun, upgrade: NodeUpgrade | null): Promise<void> {
+  const { view, lock, options } = run;
   const facts = view.facts();
+  // The repair of an only server may have taken the API down, and the record with it.
+  if (!lock.isHeld || !facts.members.isApiUp) return;
   const record = currentMaintenance(facts);
-  const failed = findFailedRelease(run);
-  if (!lock.isHeld || failed === null || !facts.members.isApiUp || !(await lock.verifyOrAbort()).ok) return;
+  const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
+  // While a node is in progress, the record itself shows the failure.
+  const failedLater = record?.active === null && findFailedNode(facts) ? record.target : null;
+  const failed = failedInRepair ?? failedLater;
+  if (failed === null || !(await lock.verifyOrAbort()).ok) return;
   const haltedUpgrade = formatHalted(facts, failed);
   const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, { haltedUpgrade });
-  if (!result.ok)
-    outcome.fail({ kind: 'not-recorded', reason: `Could not record the failed upgrade: ${result.reason}` });
-}
-
-/** Null if no release has failed, or if the record shows that by its node in progress. */
-function findFailedRelease({ view, steps, outcome }: ClusterRun): string | null {
-  const [start, now] = [view.start.facts, view.facts()];
-  const repair = start.state.intent.maintenance ? null : findUnfinishedUpgrade(start, now, steps.started);
-  if (repair && outcome.failedHosts.includes(repair.host) && !isRepairBackwards(start, repair)) return repair.release;
-  const record = currentMaintenance(now);
-  return record?.active === null && findFailedNode(now) !== undefined ? record.target : null;
+  failUnlessWritten(run, result, 'record the failed upgrade');
 }
 
 /** Stores the pending work if it has changed. Returns false after a failure, which ends the run. */
 export async function recordPendingWork(run: ClusterRun, pending: PendingWork): Promise<boolean> {
-  const { view, lock, observer, outcome, options } = run;
+  const { view, lock, observer, options } = run;
   const facts = view.facts();
   // A cluster without a record needs no pending work, because it cannot change roles, except by a recovery.
   const keepsPendingWork = facts.isAdopted && view.policy.recordsPendingWork;
@@ -100,8 +95,7 @@ export async function recordPendingWork(run: ClusterRun, pending: PendingWork): 
   if (!held.ok) return false;
   observer.noteRecordWrite();
   const result = await options.cluster.recordPending(view.facts().members.apiServers, pending);
-  if (!result.ok)
-    outcome.fail({ kind: 'not-recorded', reason: `Could not record the change in progress: ${result.reason}` });
+  failUnlessWritten(run, result, 'record the change in progress');
   return result.ok;
 }
 
@@ -110,7 +104,7 @@ export async function recordPendingWork(run: ClusterRun, pending: PendingWork): 
  * fleet-role, the record is deleted instead.
  */
 async function recordCommit(run: ClusterRun): Promise<void> {
-  const { view, lock, outcome, options } = run;
+  const { view, lock, options } = run;
   const facts = view.facts();
   const { members, state } = facts;
   if (members.apiServers.length === 0 || !isConverged(view.state)) return;
@@ -135,6 +129,9 @@ async function recordCommit(run: ClusterRun): Promise<void> {
   const held = await lock.verifyOrAbort();
   if (!held.ok) return;
   const result = await options.cluster.record(view.facts().members.apiServers, isEnabled, pending);
-  if (!result.ok)
-    outcome.fail({ kind: 'not-recorded', reason: `Could not record the applied commit: ${result.reason}` });
+  failUnlessWritten(run, result, 'record the applied commit');
+}
+
+function failUnlessWritten({ outcome }: ClusterRun, result: StepResult, attempt: string): void {
+  if (!result.ok) outcome.fail({ kind: 'not-recorded', reason: `Could not ${attempt}: ${result.reason}` });
 }

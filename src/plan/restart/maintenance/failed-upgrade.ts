@@ -20,27 +20,25 @@ import {
   describeTakingAllBack,
   describeWayBack,
 } from './go-back-advice.js';
-import { findUnfinishedUpgrade, isRepairBackwards, isSafeToRollBack } from './roll-back.js';
+import { isSafeToRollBack } from './roll-back.js';
 
 // The two choices after a run has failed on the node that it was upgrading: to try again, or to give the release up.
 
 /** `start` and `end` are the states before and after the run. `saved` is the run's own backup for the way back. */
 export function withFailedUpgrade(
   plan: ClusterPlan,
+  upgrade: NodeUpgrade,
   start: Facts,
   end: Facts,
   saved: Omit<WayBack, 'release'> | undefined,
-  failedHosts: readonly string[],
 ): ClusterPlan {
-  const upgrade = findUnfinishedUpgrade(start, end, plan.steps);
-  const host = end.host(upgrade?.host ?? '');
-  if (upgrade === null || host === undefined || !failedHosts.includes(host.name)) return plan;
-  // If the release that a node had before does not start either, the host is at fault, and there is none to give up.
-  if (isRepairBackwards(start, upgrade)) return plan;
+  const host = end.host(upgrade.host);
+  if (host === undefined) return plan;
   const isBack = plan.steps.some(
     (step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done',
   );
-  const restored = isBack ? (upgrade.before.version ?? null) : null;
+  const previous = upgrade.before.version ?? null;
+  const restored = isBack ? previous : null;
 
   const { host: named, ignorePreflight = [] } = start.state.intent;
   let command: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
@@ -50,9 +48,9 @@ export function withFailedUpgrade(
   // A run that has taken the API down cannot read the record again, nor add its backup.
   const { isApiUp } = end.members;
   const restore = describeRestore(end, { ...nextWayBack(start), ...saved });
-  const needsHands = !isApiUp && !isSafeToRollBack(host, upgrade) && upgrade.before.version !== undefined;
+  const needsHands = !isApiUp && !isSafeToRollBack(host, upgrade) && previous !== null;
   const wayBack = needsHands
-    ? adviseOnOnlyServer(host, upgrade.before.version ?? '', restore)
+    ? adviseOnOnlyServer(host, previous, restore)
     : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
   const notes: Note[] = isApiUp
     ? []

@@ -38,10 +38,12 @@ export function findUnfinishedUpgrade(start: Facts, now: Facts, steps: readonly 
   return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
 
-/** Whether an apply has repaired the node with an earlier release. `start` is the state before that run. */
-export function isRepairBackwards(start: Facts, { host, release, before }: NodeUpgrade): boolean {
-  const previous = before.version ?? start.host(host)?.current?.installedRelease ?? '';
-  return start.state.intent.maintenance === undefined && !isOlderThan(previous, release);
+/** Whether the run has failed on the upgrade's node because of the release. `start` is the state before that run. */
+export function hasReleaseFailed(start: Facts, upgrade: NodeUpgrade, failedHosts: readonly string[]): boolean {
+  const previous = upgrade.before.version ?? start.host(upgrade.host)?.current?.installedRelease ?? '';
+  // An apply may repair a node with an earlier release. If that one does not start either, the host is at fault.
+  const isRepairBackwards = start.state.intent.maintenance === undefined && !isOlderThan(previous, upgrade.release);
+  return failedHosts.includes(upgrade.host) && !isRepairBackwards;
 }
 
 /** A new minor release of Kubernetes or etcd may have converted a server's datastore before it exited. */

@@ -485,7 +485,7 @@ const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
   {
     name: 'upgrade: an only server goes back from a minor release in an outage',
     file: 'src/plan/restart/maintenance/repair.ts',
-    from: 'mayGoBackInPlace(installed, version, !host.isOnSqlite) && mayGoBackInPlace(version, installed, !host.isOnSqlite)',
+    from: 'mayGoBackInPlace(installed, version, !host.isOnSqlite)',
     to: 'true',
     test: { file: 'test/model/failed-releases.test.ts', name: 'a revert does not take an only server back' },
   },

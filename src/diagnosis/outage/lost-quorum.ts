@@ -1,5 +1,4 @@
-import { isOlderThan } from '../../fleet/k3s-version.js';
-import { mayGoBackInPlace, PUT_BACK_GUIDE } from '../../fleet/upgrade/upgrade-path.js';
+import { PUT_BACK_GUIDE } from '../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../messages/manual.js';
 import { commandFor, flagOf } from '../../messages/option-names.js';
 import { type Advice, advise, inlineCommands, withFallback } from '../../operations/advice.js';
@@ -11,6 +10,7 @@ import { estimateMembership, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
+import { isLaterPatchDeclared } from '../../state/upgrade/progress.js';
 import { listOf } from '../../text/lists.js';
 import { capitalize } from '../../text/sentences.js';
 import { readLog } from '../advice/host-commands.js';
@@ -36,31 +36,25 @@ interface Outage {
 }
 
 export function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): Advice {
-  const fix = chooseFix(facts, evidence);
-  const hint = suggestFailedUpgrade(listVotersWithFault('crashing', facts, evidence));
-  const advice = { ...fix, text: [...describeFaults(facts, evidence), hint + fix.text].join(' ') };
+  const damaged = listVotersWithFault('damaged', facts, evidence);
+  const crashing = listVotersWithFault('crashing', facts, evidence);
+  const faults: string[] = [];
+  if (damaged.length > 0) faults.push(`The etcd database is damaged on ${listOf(damaged)}.`);
+  if (crashing.length > 0) faults.push(`k3s keeps exiting on ${listOf(crashing)}.`);
+  const fix = chooseFix(facts, evidence, crashing);
+  const advice = { ...fix, text: [...faults, suggestFailedUpgrade(crashing) + fix.text].join(' ') };
   // A SQLite server may be the cluster's, with nothing against it but an identity left over from another cluster.
   const { certain, possible } = estimateMembership(facts);
   const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
   return mayBeSqlite ? addStaleIdentityAdvice(facts, advice) : advice;
 }
 
-function describeFaults(facts: Facts, evidence: StatusEvidence | undefined): readonly string[] {
-  const damaged = listVotersWithFault('damaged', facts, evidence);
-  const crashing = listVotersWithFault('crashing', facts, evidence);
-  const sentences: string[] = [];
-  if (damaged.length > 0) sentences.push(`The etcd database is damaged on ${listOf(damaged)}.`);
-  if (crashing.length > 0) sentences.push(`k3s keeps exiting on ${listOf(crashing)}.`);
-  return sentences;
-}
-
-function chooseFix(facts: Facts, evidence: StatusEvidence | undefined): Advice {
+function chooseFix(facts: Facts, evidence: StatusEvidence | undefined, crashing: readonly HostFacts[]): Advice {
   const { possible } = estimateMembership(facts);
   const unreachable = possible.filter((host) => host.current === null);
   const running = runningMajority(facts, (host) => findServerFault(host, evidence) === 'damaged');
   const rebuild = adviseRebuild(facts, evidence);
   const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
-  const crashing = listVotersWithFault('crashing', facts, evidence);
   if (crashing.some((host) => isOnlyServer(facts, host))) {
     const text = `Only if its datastore is at fault, rebuild the control plane ${inlineCommands(rebuild).message} Fix the error in the k3s log:`;
     return withFallback(advise(text, ...crashing.map(readLog)), ...outage.lastResort);
@@ -93,11 +87,6 @@ export function suggestFailedUpgrade(servers: readonly HostFacts[]): string {
     ? `install the declared release with ${commandFor('upgrade')}, or `
     : '';
   return `If that began with an upgrade, ${forward}put the old release back on ${listOf(servers)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
-}
-
-function isLaterPatchDeclared({ host, current, isOnSqlite }: HostFacts): boolean {
-  const [installed, declared] = [current?.installedRelease ?? '', host.k3sVersion?.text ?? ''];
-  return isOlderThan(installed, declared) && mayGoBackInPlace(declared, installed, !isOnSqlite);
 }
 
 export function listLastResort(unreachable: readonly HostFacts[], rebuild: Advice): readonly RemedyAction[] {

@@ -1,5 +1,6 @@
 import type { Host } from '../../fleet/fleet.js';
 import { isOlderThan, oldestOf, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import { mayGoBackInPlace } from '../../fleet/upgrade/upgrade-path.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
@@ -41,6 +42,12 @@ export function runsOlderVersion(host: HostFacts): boolean {
 /** False unless both the declared and the running version are exact releases. */
 export function runsNewerVersion(host: HostFacts): boolean {
   return !host.entry.leaving && isOlderThan(host.declaredVersion, host.nodeVersion);
+}
+
+/** An only server that is down has a later patch release declared, and could go back from that in place. */
+export function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }: HostFacts): boolean {
+  const installed = current?.installedRelease ?? '';
+  return isOlderThan(installed, declaredVersion) && mayGoBackInPlace(declaredVersion, installed, !isOnSqlite);
 }
 
 /** The host has no etcd member and runs no server, whatever its declared role. It therefore has no datastore in use. */

@@ -9,6 +9,7 @@ import { runOf } from '../../../state/run-kind.js';
 import {
   findFailedNode,
   isHalted,
+  isLaterPatchDeclared,
   isOperatorsUpgrade,
   listTriedReleases,
   runsNewerVersion,
@@ -105,15 +106,13 @@ export function planRepairInOutage(facts: Facts, blocked: NextSteps): NextSteps 
   if (!host || !installed || !version || host.wasStarted) return null;
   if (!isUpgrade && runOf(facts.state).kind !== 'apply') return null;
   if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore) return null;
-  const isInPlace =
-    mayGoBackInPlace(installed, version, !host.isOnSqlite) && mayGoBackInPlace(version, installed, !host.isOnSqlite);
   const isOlder = isOlderThan(version, installed);
-  if (isOlder && !isInPlace) {
+  if (isOlder && !mayGoBackInPlace(installed, version, !host.isOnSqlite)) {
     const cause = `k3s ${installed} keeps exiting on ${host.name}. fleet-role does not install ${version}, which may no longer read the datastore.`;
     return stop(refuse('no-majority', host, `${cause} ${adviseOnOnlyServer(host, version, null)}`));
   }
   const isRequested = isUpgrade || isOlderThan(host.entry.before?.k3sVersion?.text ?? '', version);
-  if (!isInPlace || !(isOlder || (isRequested && isOlderThan(installed, version)))) return null;
+  if (!isOlder && !(isRequested && isLaterPatchDeclared(host))) return null;
   const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
   return batch(host.name, why, { ...replaceRelease(host, version), restoresApi: true });
 }

@@ -1,12 +1,10 @@
-import { PUT_BACK_GUIDE } from '../../fleet/upgrade/upgrade-path.js';
-import { manualLink } from '../../messages/manual.js';
 import { advise, withFallback } from '../../operations/advice.js';
 import { APPLY, quoteCommands, rejoin } from '../../operations/remedy.js';
-import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listTriedReleases } from '../../state/upgrade/progress.js';
 import { adviseLog, readLog, startService } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector, RETRY_LATER } from '../finding.js';
+import { suggestFailedUpgrade } from '../outage/lost-quorum.js';
 
 // Conditions of the k3s service in the declared role, in the order in which k3s gets past them as it starts.
 
@@ -41,21 +39,10 @@ export const crashLooping: HostDetector = (facts, host) => {
   const ifDamaged = mayRejoin(host)
     ? `. If the log shows a damaged datastore, run ${quoteCommands(rejoin(name))}. To read the log`
     : '';
-  return referToLog(
-    host,
-    `k3s keeps exiting on ${name}.`,
-    `${suggestBadRelease(facts, host)}Fix the error in its log${ifDamaged}:`,
-  );
+  // If an upgrade has installed the release, the note on that upgrade has the advice on it.
+  const hint = listTriedReleases(facts, host).length > 0 ? '' : suggestFailedUpgrade([host], host.host.role);
+  return referToLog(host, `k3s keeps exiting on ${name}.`, `${hint}Fix the error in its log${ifDamaged}:`);
 };
-
-/**
- * A sentence to put before the advice to read the log. A playbook can install a release that crashes, and no record
- * shows that. If an upgrade has installed it, the note on that upgrade has the advice instead.
- */
-function suggestBadRelease(facts: Facts, host: HostFacts): string {
-  if (host.host.k3sVersion === null || listTriedReleases(facts, host).length > 0) return '';
-  return `If that began with a new k3s release, put one back that works: see ${manualLink(PUT_BACK_GUIDE)}. `;
-}
 
 export const starting: HostDetector = (_facts, host) => {
   const { name, role, nodeName } = host.host;

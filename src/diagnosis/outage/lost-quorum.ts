@@ -1,3 +1,4 @@
+import type { Role } from '../../fleet/fleet.js';
 import { PUT_BACK_GUIDE } from '../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../messages/manual.js';
 import { commandFor, flagOf } from '../../messages/option-names.js';
@@ -78,15 +79,15 @@ function isOnlyServer(facts: Facts, host: HostFacts): boolean {
 }
 
 /**
- * A sentence to put before the advice on an outage. The record of an upgrade cannot be read without the API, and
- * a recovery would start the same release.
+ * A sentence to put before the advice on a crash whose upgrade no record shows: a playbook has made it, or the API is
+ * down. Without this hint, the operator might try a recovery, which would start the same release.
  */
-export function suggestFailedUpgrade(servers: readonly HostFacts[]): string {
-  if (!servers.some((host) => host.service('server')?.isCrashLooping && host.host.k3sVersion !== null)) return '';
-  const forward = servers.some(isLaterPatchDeclared)
+export function suggestFailedUpgrade(hosts: readonly HostFacts[], role: Role = 'server'): string {
+  if (!hosts.some((host) => host.service(role)?.isCrashLooping && host.host.k3sVersion !== null)) return '';
+  const forward = hosts.some(isLaterPatchDeclared)
     ? `install the declared release with ${commandFor('upgrade')}, or `
     : '';
-  return `If that began with an upgrade, ${forward}put the old release back on ${listOf(servers)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
+  return `If that began with a new k3s release, ${forward}put one back that works on ${listOf(hosts)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
 }
 
 export function listLastResort(unreachable: readonly HostFacts[], rebuild: Advice): readonly RemedyAction[] {

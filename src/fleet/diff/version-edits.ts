@@ -3,7 +3,7 @@ import { commandFor } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
 import { namesOf } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
-import type { Host, VersionChange } from '../fleet.js';
+import type { Cluster, Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
 import { adviseOnOldVersion, declareVersion } from '../tools/advice.js';
 import { findManuallyRestartedServer } from '../tools/collection-headscale.js';
@@ -12,7 +12,7 @@ import { adviseDowngrade, checkUpgradePath, exposuresByRole, mayGoBackInPlace } 
 import { UPGRADE } from '../variables.js';
 import type { Edit } from './edit.js';
 
-export interface VersionEdits {
+interface VersionEdits {
   readonly changes: readonly VersionChange[];
   readonly warnings: readonly Warning[];
 }
@@ -84,7 +84,7 @@ function versionChangeWarning(
 function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, hasFault: boolean): string {
   if (parseK3sVersion(version) === null)
     return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
-  const [tooOld] = pairs.filter(({ old }) => oldVersionWarnings([old]).length > 0);
+  const tooOld = pairs.find(({ old }) => declaresOldVersion(old));
   if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
   if (hasFault)
     return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
@@ -101,7 +101,8 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
   return `${order} ${version} has a known issue with vpn-auth, so read ${manualLink(KNOWN_ISSUES_GUIDE)} first.`;
 }
 
-function upgradesOnApply({ isEnabled, settings }: Edit['after']): boolean {
+/** `fleet_role_upgrade` has no effect while fleet-role is turned off. */
+export function isUpgradeSettingInEffect({ isEnabled, settings }: Cluster): boolean {
   return isEnabled === true && settings?.upgradesOnApply === true;
 }
 
@@ -111,7 +112,7 @@ function upgradesOnApply({ isEnabled, settings }: Edit['after']): boolean {
  */
 function newSettingWarnings({ before, after }: Edit): readonly Warning[] {
   const [first] = after.hosts;
-  if (first === undefined || upgradesOnApply(before) || !upgradesOnApply(after)) return [];
+  if (first === undefined || isUpgradeSettingInEffect(before) || !isUpgradeSettingInEffect(after)) return [];
   const { file, line } = first.sources.get(UPGRADE) ?? NO_LOCATION;
   const unpinned = after.hosts.find(({ k3sVersion }) => parseK3sVersion(k3sVersion?.text ?? '') === null);
   if (unpinned !== undefined) {
@@ -137,15 +138,17 @@ function isChanged(from: string | null, to: string | null): boolean {
  * version, but an offline plan has only the declared one.
  */
 export function oldVersionWarnings(hosts: readonly Host[]): readonly Warning[] {
-  for (const host of hosts) {
-    if (host.k3sVersion === null) continue;
-    const { text, variable, file, line } = host.k3sVersion;
-    const isOldMinor = (minorReleaseOf(text) ?? Infinity) < (minorReleaseOf(OLDEST_SUPPORTED) ?? 0);
-    if (!isOldMinor && !isOlderThan(text, OLDEST_SUPPORTED)) continue;
-    const message = `${variable} is ${text}, but role changes require k3s ${OLDEST_SUPPORTED} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
-    return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
-  }
-  return [];
+  const host = hosts.find(declaresOldVersion);
+  if (!host?.k3sVersion) return [];
+  const { text, variable, file, line } = host.k3sVersion;
+  const message = `${variable} is ${text}, but role changes require k3s ${OLDEST_SUPPORTED} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
+  return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
+}
+
+function declaresOldVersion({ k3sVersion }: Host): boolean {
+  const text = k3sVersion?.text ?? '';
+  const isOldMinor = (minorReleaseOf(text) ?? Infinity) < (minorReleaseOf(OLDEST_SUPPORTED) ?? 0);
+  return isOldMinor || isOlderThan(text, OLDEST_SUPPORTED);
 }
 
 /**
@@ -155,7 +158,7 @@ export function oldVersionWarnings(hosts: readonly Host[]): readonly Warning[] {
 export function movesOnOldVersion({ kept }: Edit): readonly Warning[] {
   const moved = kept.filter(({ old, host }) => old.role !== host.role);
   const declared = oldVersionWarnings(moved.map(({ host }) => host));
-  const late = moved.find(({ old }) => oldVersionWarnings([old]).length > 0);
+  const late = moved.find(({ old }) => declaresOldVersion(old));
   if (declared.length > 0 || late === undefined) return declared;
   const { old, host } = late;
   const { file, line } = host.k3sVersion ?? host.location;

@@ -81,7 +81,11 @@ export function spellForInventory(host: Host, version: string): string {
 }
 
 export function adviseOnOldVersion(host: Host): string {
-  return `fleet-role cannot upgrade k3s older than ${OLDEST_SUPPORTED}. Upgrade it without fleet-role, one drained node at a time: see ${manualLink(toolOf(host).guide)}.`;
+  return `fleet-role cannot upgrade k3s older than ${OLDEST_SUPPORTED}. ${adviseUpgradeByHand(host)}`;
+}
+
+export function adviseUpgradeByHand(host: Host): string {
+  return `Upgrade it without fleet-role, one drained node at a time: see ${manualLink(toolOf(host).guide)}.`;
 }
 
 /** How to declare the release that an upgrade installs. */

@@ -16,12 +16,10 @@ import { formatList, namesOf } from '../../text/lists.js';
  * versions decide instead.
  */
 export function withRunningVersions(cluster: Cluster, facts: Facts): Cluster {
-  const { observed, intent } = facts.state;
   const otherWarnings = cluster.warnings.filter((each) => !isAboutVersions(each));
   // An upgrade makes the version change, and has a preflight check for the path, so it needs neither warning.
-  if (COMMANDS[intent.mode].upgrades) return { ...cluster, warnings: otherWarnings };
-  const areKnown = observed.isLive ? facts.members.nodes !== null : facts.hosts.some(({ node }) => node?.version);
-  if (!areKnown) return cluster;
+  if (COMMANDS[facts.state.intent.mode].upgrades) return { ...cluster, warnings: otherWarnings };
+  if (!facts.hosts.some((host) => host.nodeVersion)) return cluster;
 
   const edits = new Map(cluster.versionChanges?.flatMap((change) => change.hosts.map((name) => [name, change])));
   const pending = facts.hosts.flatMap((host) => pendingChange(facts, host, edits.get(host.name)) ?? []);
@@ -82,8 +80,7 @@ function describeDowngrade(facts: Facts, hosts: readonly HostFacts[]): string | 
 function pendingChange(facts: Facts, host: HostFacts, edit: VersionChange | undefined): VersionChange | undefined {
   // An agent that the run skips cannot be upgraded, and may never return.
   if (edit === undefined && isDeferred(facts, host)) return undefined;
-  const from = host.nodeVersion;
-  const to = host.declaredVersion;
+  const { nodeVersion: from, declaredVersion: to } = host;
   const hosts = [host.name];
   // If the inventory declares a channel, or the host has no Node, there is only the edit to go by.
   if (parseK3sVersion(from) === null || parseK3sVersion(to) === null) return edit && { ...edit, hosts };

@@ -1,9 +1,8 @@
 import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import { checkEndState, checkHostEndStates, findUnmetEndState, refuseUnmet } from '../../diagnosis/views/end-state.js';
 import { OLDEST_SUPPORTED, versionsDiffer } from '../../fleet/k3s-version.js';
-import { toolOf } from '../../fleet/tools/tools.js';
+import { adviseUpgradeByHand } from '../../fleet/tools/advice.js';
 import { UPGRADE } from '../../fleet/variables.js';
-import { manualLink } from '../../messages/manual.js';
 import { commandFor, formatIgnoreOption } from '../../messages/option-names.js';
 import { type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
 import { APPLY, MANUAL } from '../../operations/remedy.js';
@@ -80,7 +79,7 @@ export function checkRestartable(facts: Facts, host: HostFacts): readonly Refusa
     const setting = upgradesOnApply(facts)
       ? ` Set ${UPGRADE}: false until a supported release runs and is declared.`
       : '';
-    const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it without fleet-role, one drained node at a time: see ${manualLink(toolOf(host.host).guide)}.${setting}`;
+    const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. ${adviseUpgradeByHand(host.host)}${setting}`;
     return [withNewMessage(blocker, message)];
   }
   if (blocker !== null) return [blocker];

@@ -49,6 +49,7 @@ function decideIfUnready(facts: Facts, host: HostFacts): AwaitWorkloads['ifUnrea
   // A restart that harms workloads would harm them on the next node too, so it stops the run. A role change has to
   // finish, because half of it leaves an even number of servers.
   const isRollout = rolloutScope(state) !== 'none' && host.node?.beforeRestart !== undefined;
+  // Any repair in an apply may bring a node up on a release that an upgrade has left there unverified.
   const hasNewRelease =
     host.did('restart-service') && isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion);
   return isNodeOperation(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';

@@ -1,3 +1,4 @@
+import { isUpgradeSettingInEffect } from '../../../fleet/diff/version-edits.js';
 import type { Refusal } from '../../../operations/refusal.js';
 import { type MaintenanceCommand, quoteCommands, remedyOf } from '../../../operations/remedy.js';
 import type { Intent, MaintenanceRequest } from '../../../state/cluster-state.js';
@@ -11,7 +12,6 @@ import {
   listHaltedHosts,
   runsNewerVersion,
   runsOlderVersion,
-  upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { adviseOnHalted, findServerNeedingRestore } from './go-back-advice.js';
@@ -30,7 +30,7 @@ const UPGRADE: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade' };
 
 /** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with or a record to finish. */
 export function isUpgradeDue(facts: Facts): boolean {
-  if (!upgradesOnApply(facts) || facts.state.desired.cluster.isEnabled !== true) return false;
+  if (!isUpgradeSettingInEffect(facts.state.desired.cluster)) return false;
   if (hasUnfinishedUpgrade(facts)) return true;
   if (findManualUpgrade(facts) !== undefined) return false;
   return facts.hosts.some((host) => runsOlderVersion(host) && !isLeftForLater(facts, host));
@@ -60,11 +60,8 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
     // A node that failed last has its version already, so it is not among the halted hosts.
     const failed = findFailedNode(facts);
     const isStillFailed = failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
-    const needsRestore = findServerNeedingRestore(facts) !== undefined;
-    const needsDowngrade =
-      needsRestore ||
-      listUnfinishedHosts(facts, record).some(runsNewerVersion) ||
-      (failed !== undefined && runsNewerVersion(failed));
+    const unfinished = [...listUnfinishedHosts(facts, record), ...(failed ? [failed] : [])];
+    const needsDowngrade = unfinished.some(runsNewerVersion) || findServerNeedingRestore(facts) !== undefined;
     const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
     return needsOperator ? [describeUnfinished(facts, record)] : [];
   }

@@ -19,7 +19,6 @@ import { recoveryFilesOf } from '../../state/observed/host.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { canGoBackFromNow, recordedWayBack } from '../../state/upgrade/way-back.js';
 import { RETIRED_STORAGE } from '../../state/volumes.js';
-import type { Clients } from '../clients.js';
 import { verifyBeforeJoining } from '../join-urls/certificate-names.js';
 import { reachBeforeWriting } from '../join-urls/reachability.js';
 import { observe } from '../observe/observe-cluster.js';
@@ -86,34 +85,23 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   const verified = await verifyBeforeJoining(facts, step, clients);
   if (!verified.ok) return verified;
 
-  // If this fails, the installation says what the host lacks.
-  if (step.action === 'restart-service' && step.replacesFailed) await stageRelease(step, host.host, clients);
+  if (step.action === 'restart-service' && step.replacesFailed) {
+    // This stages the release on the host. If that fails, the installation says what the host lacks.
+    const progress = (text: string): void => clients.onWait?.(text);
+    await clients.hosts.inspectStart(host.host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
+  }
 
   // `like` names the host whose configuration the step takes as its template.
-  const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
+  const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like)?.host : null;
   if (context.hasSlept()) return failed('This machine slept before the step began. Run this again.');
   observations.delete(step.host);
-  const result = await clients.hosts.executeStep(
-    host.host,
-    sparingWayBack(facts, step),
-    current,
-    template?.host ?? null,
-  );
+  const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template ?? null);
   if (result.backup !== undefined) noteBackup(step.host, result.backup, context);
   if (!result.ok) return result;
 
   if (step.action === 'purge-keys') return verifyKeysAreDeleted(host.host, context);
   if (step.action === 'carry-volumes' && !result.wasIdle) context.notes.push(describeCopiedVolumes(step));
   return result;
-}
-
-async function stageRelease(
-  step: Step & { readonly action: 'restart-service' },
-  host: Host,
-  clients: Clients,
-): Promise<void> {
-  const progress = (text: string): void => clients.onWait?.(text);
-  await clients.hosts.inspectStart(host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
 }
 
 /** A later attempt at an upgrade must displace neither the release of the way back nor its backup. */

@@ -27,7 +27,7 @@ const MAX_AGE_MILLISECONDS = 60_000;
 
 type HostObservations = ReadonlyMap<string, HostObservation>;
 
-export interface FinishedBatch {
+interface FinishedBatch {
   readonly steps: readonly Step[];
   /** Those of the steps that succeeded. */
   readonly done: readonly DoneStep[];

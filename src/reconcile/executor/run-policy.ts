@@ -25,14 +25,22 @@ export interface RunPolicy {
   readonly afterFailure: 'waits' | 'ends' | 'rolls-back' | 'halts';
 }
 
-/** For restart, upgrade, drain and uncordon. */
-const NODE_OPERATION: RunPolicy = {
+const APPLY: RunPolicy = {
   runsPreflight: true,
   needsConfirmation: true,
+  recordsPendingWork: true,
+  reusesAnswers: true,
+  recordsOutcome: true,
+  describesNodes: true,
+  afterFailure: 'rolls-back',
+};
+
+/** For restart, upgrade, drain and uncordon. */
+const NODE_OPERATION: RunPolicy = {
+  ...APPLY,
   recordsPendingWork: false,
   reusesAnswers: false,
   recordsOutcome: false,
-  describesNodes: true,
   afterFailure: 'halts',
 };
 
@@ -47,54 +55,14 @@ const ROLLBACK: RunPolicy = {
 };
 
 export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
-  apply: {
-    runsPreflight: true,
-    needsConfirmation: true,
-    recordsPendingWork: true,
-    reusesAnswers: true,
-    recordsOutcome: true,
-    describesNodes: true,
-    afterFailure: 'rolls-back',
-  },
-  rejoin: {
-    runsPreflight: true,
-    needsConfirmation: true,
-    recordsPendingWork: true,
-    reusesAnswers: true,
-    recordsOutcome: true,
-    describesNodes: true,
-    afterFailure: 'ends',
-  },
-  disable: {
-    runsPreflight: true,
-    needsConfirmation: true,
-    recordsPendingWork: false,
-    reusesAnswers: false,
-    recordsOutcome: true,
-    describesNodes: true,
-    afterFailure: 'ends',
-  },
+  apply: APPLY,
+  rejoin: { ...APPLY, afterFailure: 'ends' },
+  disable: { ...APPLY, recordsPendingWork: false, reusesAnswers: false, afterFailure: 'ends' },
   rollback: ROLLBACK,
   'upgrade-rollback': ROLLBACK,
-  recovery: {
-    runsPreflight: false,
-    needsConfirmation: true,
-    recordsPendingWork: false,
-    reusesAnswers: false,
-    recordsOutcome: false,
-    describesNodes: false,
-    afterFailure: 'waits',
-  },
+  recovery: { ...ROLLBACK, needsConfirmation: true, afterFailure: 'waits' },
   maintenance: NODE_OPERATION,
   drain: NODE_OPERATION,
   uncordon: NODE_OPERATION,
-  drift: {
-    runsPreflight: false,
-    needsConfirmation: true,
-    recordsPendingWork: false,
-    reusesAnswers: false,
-    recordsOutcome: false,
-    describesNodes: false,
-    afterFailure: 'ends',
-  },
+  drift: { ...ROLLBACK, needsConfirmation: true },
 };

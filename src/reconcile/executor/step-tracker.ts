@@ -87,13 +87,6 @@ export class StepTracker {
 
 /** A step's other fields, such as a member's name, may be predicted in the plan and observed only later. */
 function isSameStep(one: Step, other: Step): boolean {
-  return (
-    one.action === other.action &&
-    one.host === other.host &&
-    JSON.stringify(roleOf(one)) === JSON.stringify(roleOf(other))
-  );
-}
-
-function roleOf(step: Step): unknown {
-  return 'role' in step ? step.role : null;
+  const roleOf = (step: Step): unknown => ('role' in step ? step.role : null);
+  return one.action === other.action && one.host === other.host && roleOf(one) === roleOf(other);
 }

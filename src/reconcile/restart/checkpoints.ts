@@ -40,21 +40,12 @@ export async function withCheckpoints(
   if (record === null) return execute();
 
   if (restartsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
-  // A step that starts k3s, or waits until the node is up, needs a checkpoint only if it fails.
-  if (expectsRunningService(step)) return markLateOnFailure(host, record, context, execute);
-  return execute();
-}
 
-/** Executes a step that starts k3s or waits for the node, and sets `isLate` if the node does not come up. */
-async function markLateOnFailure(
-  host: HostFacts,
-  record: MaintenanceRecord,
-  context: StepContext,
-  execute: Execute,
-): Promise<StepResult> {
+  // A step that starts k3s, or waits until the node is up, needs a checkpoint only if it fails.
   const result = await execute();
-  if (result.ok || isInterrupted(context) || record.active === null) return result;
-  await storeMaintenance({ ...record, active: { ...record.active, isLate: true } }, host, context);
+  const isLate = !result.ok && expectsRunningService(step) && !isInterrupted(context);
+  if (isLate && record.active !== null)
+    await storeMaintenance({ ...record, active: { ...record.active, isLate } }, host, context);
   return result;
 }
 
@@ -72,10 +63,8 @@ async function restartWithCheckpoints(
     storeMaintenance({ ...record, active }, host, context);
 
   // 1. Store the node's present state, for comparison afterwards, and a deadline. A killed run could not do so later.
-  const reachesKubelet = await clients.cluster.reachesKubelet(
-    apiServersFor(facts, host.name),
-    host.host.nodeName ?? '',
-  );
+  const servers = apiServersFor(facts, host.name);
+  const reachesKubelet = await clients.cluster.reachesKubelet(servers, host.host.nodeName ?? '');
   const before: ActiveHost = { reachesKubelet, ...stateBeforeRestart(facts, host) };
   const timeoutSeconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
   const stored = await checkpoint({ ...before, deadline: clients.clock() + timeoutSeconds * 1000 });

@@ -26,16 +26,11 @@ import { abandon } from './unfinished.js';
 
 /** Why `restart`, `upgrade`, `drain` and `uncordon` may touch no node of the cluster. */
 export function nodeOperationBlockers(facts: Facts): readonly Refusal[] {
-  const blockers = checkCluster(facts);
+  let blockers = clusterBlockers(facts);
+  if (blockers.length === 0) blockers = facts.members.isApiUp ? checkAdopted(facts) : checkClusterExists(facts);
   // Once the run has taken a step, the cause may be a server that has just restarted and needs time to answer.
   const hasBegun = facts.state.observed.done.length > 0;
   return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
-}
-
-function checkCluster(facts: Facts): readonly Refusal[] {
-  const blockers = clusterBlockers(facts);
-  if (blockers.length > 0) return blockers;
-  return facts.members.isApiUp ? checkAdopted(facts) : checkClusterExists(facts);
 }
 
 function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {

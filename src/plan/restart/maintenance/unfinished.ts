@@ -58,6 +58,10 @@ export function abandon(record: MaintenanceRecord): MaintenanceCommand {
   return { ...resume(record), abandon: true };
 }
 
+function orAbandon(record: MaintenanceRecord, remedy: Remedy): Remedy {
+  return { ...remedy, fallback: [abandon(record)] };
+}
+
 type UnfinishedNotice = Note & Refusal & { readonly remedy: Remedy };
 
 /** `request` is set for a restart or an upgrade that is refused because it does not continue the record. */
@@ -88,11 +92,7 @@ export function describeUnfinished(
   return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
 }
 
-function adviseOnRecord(
-  facts: Facts,
-  record: MaintenanceRecord,
-  request: MaintenanceRequest | undefined,
-): RecordAdvice {
+function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: MaintenanceRequest): RecordAdvice {
   const newTarget = findNewTarget(facts, record);
   // The release that was to fix the recorded one may have failed too, which leaves the same two choices.
   const isNewTargetHalted = listHaltedHosts(facts).some((host) => formatTarget([host.host]) === newTarget);
@@ -116,31 +116,30 @@ function adviseOnRecord(
   if (!hasUpgradeFailed(facts) || request !== undefined)
     sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
   else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, resume(record))}`);
-  const remedy = { ...(record.usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
+  const remedy = orAbandon(record, record.usesCommand ? MANUAL : remedyOf(resume(record)));
   return { text: sentences.join(' '), remedy };
 }
 
 /** The inventory no longer declares the versions of the recorded upgrade, but `declared`. */
 function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: string): RecordAdvice {
-  if (!retargetsRecord(facts, record, record)) {
-    const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-    if (!hasUpgradeFailed(facts) || record.usesCommand)
-      return {
-        text: `${cause} To give it up, run ${quoteCommands(abandon(record))}.`,
-        remedy: remedyOf(abandon(record)),
-      };
-    // The revert of a commit that added the version leaves none, and the node that failed needs one to go back to.
-    const text = `${cause} To go back, ${describeWayBack(facts, record, resume(record))}`;
-    return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
-  }
-  return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
+  if (retargetsRecord(facts, record, record))
+    return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
+  const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
+  if (!hasUpgradeFailed(facts) || record.usesCommand)
+    return {
+      text: `${cause} To give it up, run ${quoteCommands(abandon(record))}.`,
+      remedy: remedyOf(abandon(record)),
+    };
+  // The revert of a commit that added the version leaves none, and the node that failed needs one to go back to.
+  const text = `${cause} To go back, ${describeWayBack(facts, record, resume(record))}`;
+  return { text, remedy: orAbandon(record, MANUAL) };
 }
 
 function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead: string): RecordAdvice {
   const server = findServerNeedingRestore(facts);
   if (server !== undefined) {
     const text = `The inventory now declares ${targetVersionOf(server)}, but ${adviseKeepingRelease(facts, server, resume(record))}`;
-    return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
+    return { text, remedy: orAbandon(record, MANUAL) };
   }
   // The revert of a commit may also take back the role change that preceded its upgrade. A restart changes no role,
   // and a role change would start the same release.
@@ -149,7 +148,7 @@ function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead:
   const changesRole = failed && role && role !== failed.desiredRole;
   const edit = changesRole ? `first keep ${failed.name} ${withArticle(role)} in the inventory` : '';
   const { text, remedy } = adviseGoingBack(facts, resume(record), targetVersionOf, edit);
-  return { text: `${lead} ${text}`, remedy: { ...(edit ? MANUAL : remedy), fallback: [abandon(record)] } };
+  return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? MANUAL : remedy) };
 }
 
 /** A drift check reads the last applied commit, which may predate the version that the upgrade took from the head. */
@@ -188,13 +187,7 @@ export function describeDeferred(record: MaintenanceRecord, hosts: readonly Host
   const message = `${fixes.join(' ')} Then run ${quoteCommands(resume(record))}${options}. It skips the finished nodes.`;
   const reconnect = names.map((host) => ({ kind: 'reconnect', host }) as const);
   const actions = [...reconnect, ...uncordons, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
-  return {
-    code: 'maintenance-pending',
-    message,
-    hosts: names,
-    remedy: { actions, fallback: [abandon(record)] },
-    defers: true,
-  };
+  return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
 }
 
 function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly HostFacts[]): string {
@@ -235,6 +228,6 @@ export function checkCommandDeadline(facts: Facts): readonly Refusal[] {
   if (!record?.active || deadline === null) return [];
   const { host } = record.active;
   const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${quoteCommands(abandon(record))}.`;
-  const remedy = { ...remedyOf({ kind: 'wait' }), fallback: [abandon(record)] };
+  const remedy = orAbandon(record, remedyOf({ kind: 'wait' }));
   return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
 }

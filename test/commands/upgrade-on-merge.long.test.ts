@@ -308,6 +308,17 @@ describe('an apply', { timeout: 120_000 }, () => {
     expect(await run('status')).toContain('is healthy.');
   });
 
+  test('upgrades an agent that has woken, also if its restart is the first step of the run', async () => {
+    const { session, declare, running, run } = await fleet();
+    session.state = powerOff(session.state, 'mini5');
+    declare(OLD, NEW);
+    session.commit();
+    await run('apply');
+    session.state = reconnect(session.state, 'mini5');
+    expect(await run('apply --drain none')).toContain(`Applied: Upgrade mini5 to k3s ${NEW}.`);
+    expect(running()).toEqual(all(NEW));
+  });
+
   test('continues an upgrade whose drain has failed', async () => {
     const { session, declare, running, starts, run } = await fleet();
     declare(OLD, NEW);

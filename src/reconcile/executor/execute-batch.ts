@@ -132,7 +132,7 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
       if ('toEtcd' in step) continue;
       break;
     }
-    batch.done.push({ action: step.action, host });
+    batch.done.push(step);
   }
   // A step that goes through the API can change the host too, so its observation is stale in any case.
   batch.observations.delete(host);

@@ -41,6 +41,7 @@ export interface Observation {
 export interface DoneStep {
   readonly action: Action;
   readonly host: string;
+  readonly restoresApi?: true;
 }
 
 /** The agent that can take a dead voter's place. */

@@ -39,7 +39,7 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   const named = facts.host(request.host ?? '');
   if (named?.entry.isOutOfTurn) return planOutOfTurn(facts, request, named);
   // The restart that ends the outage of an only server precedes the work on the record.
-  const hasBegun = facts.state.observed.done.some(({ action }) => action !== 'restart-service');
+  const hasBegun = facts.state.observed.done.some(({ restoresApi }) => !restoresApi);
   const needsOperator = request.followsApply && !hasBegun ? checkUnattended(facts) : [];
   if (needsOperator.length > 0) return stop(needsOperator);
   // There is no record either because this run has not begun, or because it has ended.

@@ -378,7 +378,7 @@ const TAKEN_OUT: readonly Mutation[] = [
   },
   {
     name: 'taken out: an apply returns the node to service',
-    file: 'src/plan/restart/node-restart-finish.ts',
+    file: 'src/plan/restart/node-restart.ts',
     from: ' && !host.isTakenOut',
     to: '',
     test: takeOutTest('through a power cycle'),

@@ -8,7 +8,7 @@ import { isDriftCheck } from '../../state/run-kind.js';
 import { completesMigration } from '../etcd/sqlite-migration.js';
 import { type HostPlan, NO_STEPS, proceed, refuseHost, step } from '../host-plan.js';
 import { checkFailedUpgrade } from '../restart/maintenance/repair.js';
-import { awaitsWorkloads, finishRestart } from '../restart/node-restart-finish.js';
+import { awaitsWorkloads, finishRestart } from '../restart/node-restart.js';
 import { checkActivated, isRolloutDue, planRepair, planRollout, verifyRollout } from '../restart/rollout.js';
 import { labelsAfterStart } from '../role-change/node-metadata.js';
 import { nextTaintAction } from '../role-change/taints.js';

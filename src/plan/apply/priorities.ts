@@ -2,7 +2,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { needsEtcdMigration } from '../etcd/sqlite-migration.js';
 import type { HostPlan } from '../host-plan.js';
-import { awaitsWorkloads } from '../restart/node-restart-finish.js';
+import { awaitsWorkloads } from '../restart/node-restart.js';
 
 // Orders the hosts that have to change one at a time. etcd is made healthy first, a change that has begun ends before
 // the next begins, new servers join before old ones leave, and a rollout comes last.

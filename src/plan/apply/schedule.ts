@@ -7,7 +7,7 @@ import { listPendingReplacements } from '../../state/lost-hosts/dead-voters.js';
 import { planJoinPause } from '../etcd/member-removal.js';
 import { needsEtcdMigration } from '../etcd/sqlite-migration.js';
 import { type NextSteps, proceed, step } from '../host-plan.js';
-import { awaitsWorkloads } from '../restart/node-restart-finish.js';
+import { awaitsWorkloads } from '../restart/node-restart.js';
 import { accessBlocker, disruptionBlocker, identityBlocker } from '../rules/host-blockers.js';
 import { findAgentRepairReason } from './agent-repairs.js';
 import { type PendingHost, sortByPriority } from './priorities.js';

@@ -10,7 +10,7 @@ import { currentMaintenance } from '../../state/restart/maintenance-progress.js'
 import { runOf } from '../../state/run-kind.js';
 import { nextSteps } from '../next-steps.js';
 import { listUnfinishedHosts } from '../restart/maintenance/select-hosts.js';
-import { awaitsWorkloads } from '../restart/node-restart-finish.js';
+import { awaitsWorkloads } from '../restart/node-restart.js';
 import { isMovedByEdit } from '../role-change/taints.js';
 import { hostBlocker } from '../rules/host-blockers.js';
 import { predict } from './predict-step.js';

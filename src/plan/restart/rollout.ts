@@ -5,9 +5,15 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { runOf } from '../../state/run-kind.js';
 import { snapshotFirst } from '../etcd/snapshot.js';
 import { type HostPlan, type NextSteps, NO_STEPS, proceed, stop } from '../host-plan.js';
-import { beginRestart, type NodeRestart, type RestartAction, recordNode, verifyRestart } from './node-restart.js';
+import {
+  awaitsWorkloads,
+  beginRestart,
+  type NodeRestart,
+  type RestartAction,
+  recordNode,
+  verifyRestart,
+} from './node-restart.js';
 import { checkOtherServersUncordoned, refuse } from './node-restart-checks.js';
-import { awaitsWorkloads } from './node-restart-finish.js';
 
 // The node restarts of an apply. A rollout restarts the nodes that run with outdated settings, and a repair restarts a
 // broken agent. A restart ends either condition, so unlike `fleet-role restart` they store no list of pending nodes.

@@ -7,9 +7,8 @@ import { runsOlderVersion } from '../../../state/upgrade/progress.js';
 import { canGoBackFromNow, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { namesOf } from '../../../text/lists.js';
 import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
-import { beginRestart, verifyRestart } from '../node-restart.js';
+import { beginRestart, finishRestart, verifyRestart } from '../node-restart.js';
 import { checkHealth, checkNoCordonLeft } from '../node-restart-checks.js';
-import { finishRestart } from '../node-restart-finish.js';
 import { anyServerName, awaitDeadline, writeRecord } from './beginning.js';
 import { buildRestart, describeReason, planSnapshot } from './build-restart.js';
 import {

@@ -16,9 +16,8 @@ import {
   targetVersionOf,
 } from '../../../state/upgrade/progress.js';
 import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
-import { verifyRestart } from '../node-restart.js';
+import { finishRestart, verifyRestart } from '../node-restart.js';
 import { refuse } from '../node-restart-checks.js';
-import { finishRestart } from '../node-restart-finish.js';
 import { planSnapshot } from './build-restart.js';
 import { checkPathOfFailedNode } from './failed-node.js';
 import { adviseOnOnlyServer } from './failed-upgrade.js';

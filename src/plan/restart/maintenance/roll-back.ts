@@ -11,9 +11,8 @@ import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { batch, type NextSteps, stop } from '../../host-plan.js';
 import type { PlannedStep } from '../../planned-step.js';
 import { clusterBlockers } from '../../rules/blockers.js';
-import { type RestartAction, verifyRestart } from '../node-restart.js';
+import { finishRestart, type RestartAction, verifyRestart } from '../node-restart.js';
 import { checkQuorumKept } from '../node-restart-checks.js';
-import { finishRestart } from '../node-restart-finish.js';
 
 // If k3s does not come up on a new release, the same run puts the node's previous release back. The upgrade then ends
 // as an abandoned one does, so no later apply installs that release.

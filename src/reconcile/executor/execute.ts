@@ -30,7 +30,6 @@ import { stopsWorkingCluster } from '../../plan/recovery/rewind.js';
 import { findUnfinishedUpgrade, hasReleaseFailed } from '../../plan/restart/maintenance/roll-back.js';
 import { Scope } from '../../preflight/scope.js';
 import type { NodeUpgrade } from '../../state/cluster-state.js';
-import type { Facts } from '../../state/facts.js';
 import { runningTime } from '../../system/running-time.js';
 import type { Assessment } from '../assess/assess.js';
 import type { ApplyOptions, ApplyResult } from './apply-options.js';
@@ -132,7 +131,7 @@ async function executeOrAcquireLock(run: ClusterRun, batch: readonly Step[]): Pr
     await releaseLock(run);
     return { isLockUnavailable: false };
   }
-  const isApiDown = stopsApi || !hasUsableApi(run.view.facts());
+  const isApiDown = stopsApi || !run.view.facts().members.isApiUp;
   if (run.lock.isHeld || isApiDown) {
     const steps = run.observer.isOutdated ? await planAgain(run, batch) : batch;
     if (steps.length > 0) await executeBatch(run, steps, isApiDown);
@@ -152,21 +151,13 @@ async function planAgain({ view, observer, outcome }: ClusterRun, batch: readonl
   // GitHub kills a cancelled job within ten seconds, which an observation could use up.
   if (!outcome.allowed.continues) return [];
   const summarize = (steps: readonly Step[]): string =>
-    [hasUsableApi(view.facts()), ...steps.map(confirmationKey)].join();
+    [view.facts().members.isApiUp, ...steps.map(confirmationKey)].join();
   const before = summarize(planRound(view.state).steps);
   await observer.renew(batch);
   const { steps } = planRound(view.state);
   if (summarize(steps) !== before) return [];
   const admitted = new Set(batch.map(confirmationKey));
   return steps.filter((step) => admitted.has(confirmationKey(step)));
-}
-
-/**
- * The cluster's identity, the UID of kube-system, is read from its API. It is null if no server responds, and also if
- * it is unclear which cluster is the managed one. The executor treats both cases as an API that is down.
- */
-function hasUsableApi({ members }: Facts): boolean {
-  return members.isApiUp;
 }
 
 /** Whether any host may get a further step. */
@@ -193,7 +184,7 @@ function announceWait(run: ClusterRun, refusals: readonly Refusal[], isNewWait: 
 async function holdBackForPreflight({ view, steps, lock, preflight }: ClusterRun, next: NextSteps): Promise<NextSteps> {
   if (!lock.isHeld || !view.policy.runsPreflight || next.steps.length === 0) return next;
   const scope = new Scope(view.state, steps.remaining);
-  if (!hasUsableApi(scope.facts)) return next;
+  if (!scope.facts.members.isApiUp) return next;
   return preflight.admit(scope, next);
 }
 

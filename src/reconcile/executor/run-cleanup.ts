@@ -8,15 +8,14 @@ import { isSafeToRollBack } from '../../plan/restart/maintenance/roll-back.js';
 import { hostsToRollBack, listNodesToUncordon } from '../../plan/role-change/rollback.js';
 import type { NodeUpgrade } from '../../state/cluster-state.js';
 import { isDown } from '../../state/upgrade/progress.js';
+import { namesOf } from '../../text/lists.js';
 import { hostLimit } from '../clients.js';
 import { type ClusterRun, createStepContext } from './cluster-run.js';
 import { executeStep } from './execute-step.js';
 import type { Rollback } from './run-view.js';
 
-/** Read before the first step, this tells a rollback which hosts were agents. */
 export function listRunningAgents({ view }: ClusterRun): readonly string[] {
-  const agents = view.facts().hosts.filter(({ runningRole }) => runningRole === 'agent');
-  return agents.map(({ name }) => name);
+  return namesOf(view.facts().hosts.filter(({ runningRole }) => runningRole === 'agent'));
 }
 
 type Converge = (run: ClusterRun) => Promise<readonly Refusal[]>;

@@ -17,11 +17,7 @@ export interface RunPolicy {
   readonly reusesAnswers: boolean;
   /** If it does not finish, it reports the state of the nodes that it touched. */
   readonly describesNodes: boolean;
-  /**
-   * After a failed step, and once the other hosts have no step left: whether it still `waits` for refusals to clear,
-   * `ends`, or `rolls-back` unfinished role changes. A failed host may be out of service, so a rollback must not wait.
-   * A run that `halts` takes no further step on any host.
-   */
+  /** What follows a failed step. The overview in execute.ts explains each value. */
   readonly afterFailure: 'waits' | 'ends' | 'rolls-back' | 'halts';
 }
 

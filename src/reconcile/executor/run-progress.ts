@@ -18,7 +18,6 @@ export function reportProgress(run: ClusterRun): void {
   run.options.progress(assemblePlan(run, run.view.cachedOutline(steps), steps, []));
 }
 
-/** The plan of a run that has ended. */
 export function buildFinalPlan(run: ClusterRun, failedUpgrade: NodeUpgrade | null): ClusterPlan {
   const { view, outcome, givenUp } = run;
   // A host that has failed is not also reported as a refusal.

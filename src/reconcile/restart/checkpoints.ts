@@ -119,8 +119,7 @@ async function classifyFailedRestart(
   { facts, clients }: StepContext,
 ): Promise<ActiveHost | null> {
   const observed = await clients.hosts.observe(host);
-  const services = observed.kind === 'reached' ? valueOr(observed.services, null) : null;
-  const service = services?.[host.role];
+  const service = observed.kind === 'reached' ? valueOr(observed.services, null)?.[host.role] : undefined;
   // The service cannot be read if the machine is unreachable, or if its Docker engine is down.
   const isServiceUnreadable = service === undefined;
   // The operator's command may have rebooted the machine, and failed only because the machine is slow to return.

@@ -11,6 +11,7 @@ import {
   runsOlderVersion,
 } from '../../../state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
+import { namesOf } from '../../../text/lists.js';
 import { batch, type NextSteps, runSteps, step, stop } from '../../host-plan.js';
 import { accessBlocker } from '../../rules/host-blockers.js';
 import { describeReason, planSnapshot } from './build-restart.js';
@@ -84,7 +85,7 @@ function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly 
     clusters: request.clusters,
     snapshot: null,
     finished: [],
-    pending: queue.map(({ name }) => name),
+    pending: namesOf(queue),
     active: null,
   };
 }
@@ -107,10 +108,8 @@ export function planNewTarget(
   if (failed === undefined || failed.desiredRole === 'nobody' || isLeftForLater(facts, failed)) {
     if (outdated.some((host) => !isLeftForLater(facts, host))) return planBeginning(facts, contacted, request);
     const record = buildRecord(facts, request, outdated);
-    return batch(anyServerName(facts), 'The declared k3s version has changed.', {
-      action: 'record-maintenance',
-      record,
-    });
+    const why = 'The declared k3s version has changed.';
+    return batch(anyServerName(facts), why, { action: 'record-maintenance', record });
   }
 
   // A host that cannot be inspected may only be asleep.

@@ -71,10 +71,8 @@ function planExtension(facts: Facts, request: MaintenanceRequest, record: Mainte
   if (missing[0] === undefined) return null;
   const finished = record.finished.filter((name) => !missing.includes(name));
   const extended = { ...record, finished, pending: [...record.pending, ...missing] };
-  return batch(missing[0], 'The node lacks the declared k3s version.', {
-    action: 'record-maintenance',
-    record: extended,
-  });
+  const why = 'The node lacks the declared k3s version.';
+  return batch(missing[0], why, { action: 'record-maintenance', record: extended });
 }
 
 /**
@@ -98,13 +96,12 @@ function needsRepeat(host: HostFacts, request: MaintenanceRequest, record: Recor
   // A run makes one attempt for each host.
   if (host.wasStarted) return false;
   const { active } = record;
-  const { role } = host.host;
   // A command that need not restart k3s has other work too. If it was cut short, a new k3s process does not show that
   // this work is done.
   const wasCutShort = active.deadline !== null || active.isLate;
   if (record.allowsUnchanged && wasCutShort) return true;
   if (active.failed || isUnchanged(host, active)) return true;
-  if (!host.isUp(role) || host.keepsExiting) return true;
+  if (!host.isUp(host.host.role) || host.keepsExiting) return true;
   // The Node shows the old version until the new kubelet has reported, so the version counts only after the wait.
   if (host.did('await-ready')) return needsUpgrade(host, request);
   return active.isLate === true && !host.isInService;

@@ -37,11 +37,9 @@ import { checkRole } from '../node-restart-checks.js';
 import { listUnfinishedHosts } from './select-hosts.js';
 
 // The advice on giving up a k3s release whose upgrade has not finished. It names the way that loses least:
-//
-//   Situation                                        Advice
-//   Only agents are unfinished.                      Declare the old release for them. The servers keep the new one.
-//   The servers have got a patch release.            Declare the old release, and install it in place.
-//   A server has run a new minor release.            Restore the backup from before the upgrade, or wait for a fix.
+// - If only agents are unfinished, they alone go back, and the servers keep the new release.
+// - If the servers have got a patch release, all nodes go back in place.
+// - If a server has run a new minor release, the operator restores a backup, or declares a later release with a fix.
 //
 // For example, v1.36.2 works on the servers, but crashes on the agent n4. Reverting the commit would need a restore,
 // because v1.35.6 may be unable to read the datastore now. So the advice is to declare v1.35.6 for n4 only.
@@ -94,7 +92,6 @@ function findPreviousVersion(facts: Facts, { active, target }: MaintenanceRecord
   return listReleases(target).some((each) => isOlderThan(version, each)) ? version : null;
 }
 
-/** A clause. */
 export function describeTakingAllBack(
   facts: Facts,
   upgrade: MaintenanceCommand,
@@ -104,7 +101,6 @@ export function describeTakingAllBack(
   return adviseGoingBack(facts, upgrade, () => previous, declareAgain(failed, previous)).text;
 }
 
-/** A clause. */
 function describeTakingAgentsBack(
   facts: Facts,
   upgrade: MaintenanceCommand,

@@ -1,14 +1,17 @@
+import { checkEndState } from '../../../diagnosis/views/end-state.js';
 import type { Refusal } from '../../../operations/refusal.js';
 import type { MaintenanceRecord } from '../../../operations/restart-record.js';
+import type { StepAction } from '../../../operations/step.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { openDeadline } from '../../../state/restart/maintenance-progress.js';
+import { runsOlderVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
 import { canGoBackFromNow, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { namesOf } from '../../../text/lists.js';
 import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
 import { beginRestart, finishRestart, verifyRestart } from '../node-restart.js';
-import { checkHealth, checkNoCordonLeft } from '../node-restart-checks.js';
+import { checkHealth, checkNoCordonLeft, refuseVersion } from '../node-restart-checks.js';
 import { anyServerName, awaitDeadline, writeRecord } from './beginning.js';
 import { buildRestart, describeReason, planSnapshot } from './build-restart.js';
 import {
@@ -30,7 +33,7 @@ import {
 } from './select-hosts.js';
 import { describeDeferred, describeUnfinished } from './unfinished.js';
 
-// Works through the record of a restart or an upgrade, one node at a time, and deletes the record after the last.
+// Works through the record of a restart or an upgrade, one node at a time, until it ends or is abandoned.
 
 export function planContinuation(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): NextSteps {
   if (!continuesRecord(facts, request, record)) return stop([describeUnfinished(facts, record, request)]);
@@ -147,4 +150,29 @@ function planEnd(facts: Facts, record: MaintenanceRecord, deferred: readonly Hos
   if (cordons.length > 0) return stop(cordons);
   if (deferred.length > 0) return stop([describeDeferred(record, deferred)]);
   return batch(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
+}
+
+/** The final check, once the record is gone. */
+export function checkFinished(facts: Facts, request: MaintenanceRequest): readonly Refusal[] {
+  if (!facts.hosts.some((host) => host.did('end-maintenance'))) {
+    const message = `The record of this ${request.mode} has disappeared from the ConfigMap kube-system/fleet-role. Find out what removed it, then run this again.`;
+    return [{ code: 'not-verified', message, hosts: [] }];
+  }
+  const outdated = selectHosts(facts, request).filter((host) => needsUpgrade(host, request));
+  return [...checkEndState(facts), ...outdated.flatMap((host) => refuseVersion(host, targetVersionOf(host)))];
+}
+
+/** Deletes the record of a restart or an upgrade that the operator gives up. */
+export function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSteps {
+  const [host] = listUnfinishedHosts(facts, record);
+  const actions: StepAction[] = [];
+  if (host?.isCordonedByUs) {
+    // A node that is down, or that a command may still be changing, stays cordoned until an apply has seen it work.
+    if (host.isInService && openDeadline(facts) === null) actions.push({ action: 'uncordon' });
+  } else if (host?.node?.hasBaseline) {
+    // This step waits for nothing, and only discards the baseline.
+    actions.push({ action: 'await-workloads', ifUnready: 'skips' });
+  }
+  actions.push({ action: 'end-maintenance', halts: record.target });
+  return batch(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }

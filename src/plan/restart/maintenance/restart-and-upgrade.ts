@@ -1,22 +1,15 @@
-import { checkEndState } from '../../../diagnosis/views/end-state.js';
-import type { Refusal } from '../../../operations/refusal.js';
-import type { MaintenanceRecord } from '../../../operations/restart-record.js';
-import type { StepAction } from '../../../operations/step.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
-import { targetVersionOf } from '../../../state/upgrade/progress.js';
-import { batch, type NextSteps, stop } from '../../host-plan.js';
-import { refuseVersion } from '../node-restart-checks.js';
+import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import { type NextSteps, stop } from '../../host-plan.js';
 import { checkUnattended } from './after-apply.js';
-import { anyServerName, planBeginning, planNewTarget } from './beginning.js';
+import { planBeginning, planNewTarget } from './beginning.js';
 import { nodeOperationBlockers } from './checks.js';
-import { planContinuation } from './continuation.js';
+import { checkFinished, planAbandonment, planContinuation } from './continuation.js';
 import { retargetsRecord } from './match-record.js';
 import { planOutOfTurn } from './out-of-turn.js';
 import { planRepairInOutage } from './repair.js';
-import { listUnfinishedHosts, needsUpgrade, selectHosts } from './select-hosts.js';
 
 // Plans `fleet-role restart` and `fleet-role upgrade`, which restart the selected nodes one at a time. A record in the
 // cluster lists the finished nodes, the pending ones and the node in progress (`active`), so the same command continues
@@ -46,29 +39,4 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   if (record === null) return hasBegun ? stop(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
   if (retargetsRecord(facts, request, record)) return planNewTarget(facts, contacted, request, record);
   return planContinuation(facts, request, record);
-}
-
-/** The final check, once the record is gone. */
-function checkFinished(facts: Facts, request: MaintenanceRequest): readonly Refusal[] {
-  if (!facts.hosts.some((host) => host.did('end-maintenance'))) {
-    const message = `The record of this ${request.mode} has disappeared from the ConfigMap kube-system/fleet-role. Find out what removed it, then run this again.`;
-    return [{ code: 'not-verified', message, hosts: [] }];
-  }
-  const outdated = selectHosts(facts, request).filter((host) => needsUpgrade(host, request));
-  return [...checkEndState(facts), ...outdated.flatMap((host) => refuseVersion(host, targetVersionOf(host)))];
-}
-
-/** Deletes the record of a restart or an upgrade that the operator gives up. */
-function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSteps {
-  const [host] = listUnfinishedHosts(facts, record);
-  const actions: StepAction[] = [];
-  if (host?.isCordonedByUs) {
-    // A node that is down, or that a command may still be changing, stays cordoned until an apply has seen it work.
-    if (host.isInService && openDeadline(facts) === null) actions.push({ action: 'uncordon' });
-  } else if (host?.node?.hasBaseline) {
-    // This step waits for nothing, and only discards the baseline.
-    actions.push({ action: 'await-workloads', ifUnready: 'skips' });
-  }
-  actions.push({ action: 'end-maintenance', halts: record.target });
-  return batch(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }

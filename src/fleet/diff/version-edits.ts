@@ -29,7 +29,8 @@ export function versionEdits(edit: Edit): VersionEdits {
     const change: VersionChange = { from, to, hosts: pairs.map(({ host }) => host.name) };
     changes.push(change);
     const faults = upgradePathWarnings(edit, pairs, change);
-    warnings.push(...faults, versionChangeWarning(edit, pairs, change, faults.length > 0));
+    const advice = adviseOnVersion(edit, pairs, to ?? '', faults.length > 0);
+    warnings.push(...faults, versionChangeWarning(pairs, change, advice));
   }
   return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
@@ -60,24 +61,13 @@ function upgradePathWarnings(
   });
 }
 
-function versionChangeWarning(
-  edit: Edit,
-  pairs: Edit['kept'],
-  { from, to, hosts }: VersionChange,
-  hasFault: boolean,
-): Warning {
+function versionChangeWarning(pairs: Edit['kept'], { from, to, hosts }: VersionChange, advice: string): Warning {
   const declared = pairs[0]?.host.k3sVersion;
   const variable = (declared ?? pairs[0]?.old.k3sVersion)?.variable;
   const where = hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`;
-  const change = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}.`;
+  const message = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}. ${advice}`;
   const { file, line } = declared ?? NO_LOCATION;
-  return {
-    code: 'version-change',
-    message: `${change} ${adviseOnVersion(edit, pairs, to ?? '', hasFault)}`,
-    file,
-    line,
-    hosts,
-  };
+  return { code: 'version-change', message, file, line, hosts };
 }
 
 /** `hasFault` says that another warning explains why the nodes cannot simply be upgraded to this version. */

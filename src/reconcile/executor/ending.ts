@@ -1,11 +1,10 @@
 import type { Refusal } from '../../operations/refusal.js';
 import type { Step } from '../../operations/step.js';
-import type { PlannedStep } from '../../plan/planned-step.js';
 
 export type RunFailure =
   | {
       readonly kind: 'step';
-      readonly step: Step & Pick<PlannedStep, 'isRollback'>;
+      readonly step: Step & { readonly isRollback?: boolean };
       readonly reason: string;
       /** The run had not been cancelled when the step failed, so the report shows a cause of its own. */
       readonly precedesCancellation?: boolean;

@@ -28,7 +28,7 @@ import type { StepContext } from './step-context.js';
 
 /** The caller verifies the lock and authorizes the step beforehand. */
 export async function executeStep(step: Step, context: StepContext): Promise<StepResult> {
-  const host = context.facts.hosts.find(({ name }) => name === step.host);
+  const host = context.facts.host(step.host);
   if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
   const recorded = await recordBaselineIfNotDrained(step, host, context);
   if (!recorded.ok) return recorded;
@@ -92,7 +92,7 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   }
 
   // `like` names the host whose configuration the step takes as its template.
-  const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like)?.host : null;
+  const template = 'like' in step ? facts.host(step.like ?? '')?.host : null;
   if (context.hasSlept()) return failed('This machine slept before the step began. Run this again.');
   observations.delete(step.host);
   const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template ?? null);

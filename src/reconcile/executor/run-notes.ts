@@ -20,7 +20,7 @@ export async function noteFailureLogs({ view, steps, outcome, notes, options }: 
   const hasExited = facts.host(lastStart?.host ?? '')?.keepsExiting;
   if (failedStarts.length === 0 && outcome.failures.length > 0 && lastStart && hasExited) failedStarts.push(lastStart);
   for (const step of failedStarts) {
-    const host = facts.hosts.find(({ name }) => name === step.host);
+    const host = facts.host(step.host);
     const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
     const service = host?.service(role)?.name;
     if (host === undefined || !service) continue;
@@ -47,14 +47,13 @@ export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun
   }
 
   const facts = view.factsAfterSteps();
-  const { failedHosts } = outcome;
   const isCancelled = outcome.ending === 'cancelled';
   const stopped = findStoppedHosts(steps.started, isCancelled);
   const touched = facts.hosts.filter((host) => {
+    if (outcome.failedHosts.includes(host.name)) return true;
     const hasLeftCluster = host.desiredRole === 'nobody' && host.node === null;
-    if (hasLeftCluster && !failedHosts.includes(host.name)) return false;
-    if (failedHosts.includes(host.name) || stopped.has(host.name)) return true;
-    return host.isCordonedByUs || host.did('drain') || (host.hasFenceFile && host.did('write-role'));
+    const isChanged = host.isCordonedByUs || host.did('drain') || (host.hasFenceFile && host.did('write-role'));
+    return !hasLeftCluster && (isChanged || stopped.has(host.name));
   });
   // Any other run has observed the hosts since their last step.
   const nodeStates = touched.map((host) => nodeStateNote(facts, host, isCancelled && stopped.has(host.name)));

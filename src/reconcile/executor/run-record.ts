@@ -94,7 +94,7 @@ export async function recordPendingWork(run: ClusterRun, pending: PendingWork): 
   const held = await lock.verifyOrAbort(undefined, { trustsRenewal: true });
   if (!held.ok) return false;
   observer.noteRecordWrite();
-  const result = await options.cluster.recordPending(view.facts().members.apiServers, pending);
+  const result = await options.cluster.recordPending(facts.members.apiServers, pending);
   failUnlessWritten(run, result, 'record the change in progress');
   return result.ok;
 }
@@ -128,7 +128,7 @@ async function recordCommit(run: ClusterRun): Promise<void> {
   }
   const held = await lock.verifyOrAbort();
   if (!held.ok) return;
-  const result = await options.cluster.record(view.facts().members.apiServers, isEnabled, pending);
+  const result = await options.cluster.record(facts.members.apiServers, isEnabled, pending);
   failUnlessWritten(run, result, 'record the applied commit');
 }
 

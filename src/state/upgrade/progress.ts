@@ -28,18 +28,17 @@ export function targetVersionOf(host: HostFacts): string {
   return parseK3sVersion(host.declaredVersion)?.text ?? '';
 }
 
-/** False unless both `version` and the running one are exact releases. */
+// The three comparisons below are false unless both versions are exact releases.
+
 export function runsVersion(host: HostFacts, version = targetVersionOf(host)): boolean {
   const areExact = parseK3sVersion(version) !== null && parseK3sVersion(host.nodeVersion) !== null;
   return areExact && !versionsDiffer(version, host.nodeVersion);
 }
 
-/** False unless both the declared and the running version are exact releases. */
 export function runsOlderVersion(host: HostFacts): boolean {
   return !host.entry.leaving && isOlderThan(host.nodeVersion, host.declaredVersion);
 }
 
-/** False unless both the declared and the running version are exact releases. */
 export function runsNewerVersion(host: HostFacts): boolean {
   return !host.entry.leaving && isOlderThan(host.declaredVersion, host.nodeVersion);
 }

@@ -1,6 +1,6 @@
 import { isUpgradeSettingInEffect } from '../../../fleet/diff/version-edits.js';
 import type { Refusal } from '../../../operations/refusal.js';
-import { type MaintenanceCommand, quoteCommands, remedyOf } from '../../../operations/remedy.js';
+import { quoteCommands, remedyOf } from '../../../operations/remedy.js';
 import type { Intent, MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
@@ -26,7 +26,7 @@ import { describeUnfinished } from './unfinished.js';
 // For example, v1.34.2 crashes on n2, and the operator repairs n2 by hand. The next merge only adds an SSH option. Its
 // apply must not take v1.34.2 to n3.
 
-const UPGRADE: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade' };
+const UPGRADE = { kind: 'maintenance', mode: 'upgrade' } as const;
 
 /** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with or a record to finish. */
 export function isUpgradeDue(facts: Facts): boolean {

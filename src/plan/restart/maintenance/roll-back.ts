@@ -20,9 +20,9 @@ import { checkQuorumKept } from '../node-restart-checks.js';
 // For example, v1.35.6 keeps exiting on the only server. The API is down, so the run restarts it with v1.35.5 without
 // the lock. Once the API responds, it verifies the node, halts the release and lifts the cordon.
 
-/** The node at which the run's upgrade has stopped. `start` is the state before the first of `steps`. */
+/** The node at which the run's upgrade has stopped. `start` is the state before the started `steps`. */
 export function findUnfinishedUpgrade(start: Facts, now: Facts, steps: readonly PlannedStep[]): NodeUpgrade | null {
-  const begun = steps.filter(({ state, isRollback }) => state !== 'to-come' && !isRollback);
+  const begun = steps.filter(({ isRollback }) => !isRollback);
   const index = begun.findLastIndex((step) => 'version' in step && step.version !== undefined);
   const last = begun[index];
   const host = start.host(last?.host ?? '');

@@ -1,11 +1,11 @@
-import { isOlderThan, minorReleaseOf, oldestOf, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import { isOlderThan, minorReleaseOf, oldestOf, versionsDiffer } from '../../fleet/k3s-version.js';
 import { spellForInventory } from '../../fleet/tools/advice.js';
 import { mayGoBackInPlace } from '../../fleet/upgrade/upgrade-path.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { serverVersions } from '../../state/upgrade/out-of-turn.js';
-import { isHalted } from '../../state/upgrade/progress.js';
+import { isHalted, targetVersionOf } from '../../state/upgrade/progress.js';
 import type { CheckResult } from '../check.js';
 
 // A role change while the nodes run different minor releases, as after an upgrade that some of them have missed.
@@ -30,9 +30,10 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
   return { fix, actions: [...reverts, APPLY, upgrade] };
 }
 
-function adviseCatchingUp(facts: Facts, { name, host }: HostFacts, version: string): Fix {
+function adviseCatchingUp(facts: Facts, agent: HostFacts, version: string): Fix {
+  const { name, host } = agent;
   const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name } as const;
-  const declared = parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? '';
+  const declared = targetVersionOf(agent);
   const run = `run ${quoteCommands(upgrade)}, then run this again.`;
   // An agent that catches up gets no newer release than the servers run, so a later one cannot be advised instead.
   const warning = isHalted(facts, version)

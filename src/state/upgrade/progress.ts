@@ -49,9 +49,9 @@ export function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }: H
   return isOlderThan(installed, declaredVersion) && mayGoBackInPlace(declaredVersion, installed, !isOnSqlite);
 }
 
-/** The host has no etcd member and runs no server, whatever its declared role. It therefore has no datastore in use. */
-export function hasNoServer(host: HostFacts): boolean {
-  return !host.isMember && !host.isUp('server');
+/** The host has an etcd member or runs a server, whatever its declared role. */
+export function hasServer(host: HostFacts): boolean {
+  return host.isMember || host.isUp('server');
 }
 
 /** The server that the operator has to upgrade before fleet-role upgrades the other nodes, if there is one. */

@@ -20,7 +20,7 @@ import { currentMaintenance } from '../../../state/restart/maintenance-progress.
 import {
   findFailedNode,
   findUnstartedRelease,
-  hasNoServer,
+  hasServer,
   isDown,
   isHalted,
   listReleases,
@@ -79,7 +79,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
   // The hosts that still wait would get the release next, so the edit has to cover them too.
   const affected = [...new Set([failed, ...unfinished])];
   const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
-  const isLimitedToAgents = affected.every(hasNoServer) && targetVersionOf(failed) !== '';
+  const isLimitedToAgents = !affected.some(hasServer) && targetVersionOf(failed) !== '';
   if (first && isLimitedToAgents) return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
   return describeTakingAllBack(facts, upgrade, failed, previous);
 }
@@ -87,7 +87,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
 /** The release that the failed node returns to; null if the record has none that is older than the upgrade's. */
 function findPreviousVersion(facts: Facts, { active, target }: MaintenanceRecord, failed: HostFacts): string | null {
   // An agent may have run another release than the servers.
-  const own = hasNoServer(failed) && active?.host === failed.name ? active.version : undefined;
+  const own = !hasServer(failed) && active?.host === failed.name ? active.version : undefined;
   const version = own ?? recordedWayBack(facts).release;
   return listReleases(target).some((each) => isOlderThan(version, each)) ? version : null;
 }
@@ -115,7 +115,7 @@ function describeTakingAgentsBack(
 export function findServerNeedingRestore(facts: Facts, goal: Goal = targetVersionOf): HostFacts | undefined {
   return facts.hosts.find((host) => {
     const isDowngrade = isOlderThan(goal(host), host.nodeVersion);
-    return !hasNoServer(host) && isDowngrade && !mayGoBackInPlace(host.nodeVersion, goal(host), host.isMember);
+    return hasServer(host) && isDowngrade && !mayGoBackInPlace(host.nodeVersion, goal(host), host.isMember);
   });
 }
 
@@ -195,10 +195,9 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
   const keep = declareAgain(server, release);
 
   const failed = findFailedNode(facts);
-  const isUnfinished = (host: HostFacts): boolean => host === failed || !runsVersion(host, release);
-  const unfinished = facts.hosts.filter(isUnfinished);
+  const unfinished = facts.hosts.filter((host) => host === failed || !runsVersion(host, release));
   const [first, ...others] = unfinished.filter(({ entry }) => !entry.leaving);
-  if (first && unfinished.every(hasNoServer)) {
+  if (first && !unfinished.some(hasServer)) {
     const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], targetVersionOf);
     return `${cause} To take the agents back, ${keep} for the cluster, and ${takeBack}`;
   }
@@ -213,7 +212,7 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
  */
 export function adviseOnHalted(facts: Facts, halted: readonly [HostFacts, ...HostFacts[]]): string {
   const [first] = halted;
-  const servers = halted.filter((host) => !hasNoServer(host));
+  const servers = halted.filter(hasServer);
   if (servers.length === 0) return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
   // Some servers may have got an earlier release that then failed on the next one.
   const previous = oldestOf(servers.map((host) => host.nodeVersion));
@@ -226,7 +225,7 @@ export function unstartedReleaseNote(facts: Facts, host: HostFacts): (Note & { r
   const release = findUnstartedRelease(facts, host);
   if (release === null || currentMaintenance(facts)?.active?.host === host.name) return null;
   const previous = host.nodeVersion;
-  const othersKeepRelease = hasNoServer(host) || findServerNeedingRestore(facts, () => previous);
+  const othersKeepRelease = !hasServer(host) || findServerNeedingRestore(facts, () => previous);
   const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
 
   const declared = targetVersionOf(host);

@@ -13,11 +13,7 @@ import { planRepairInOutage } from './repair.js';
 
 // Plans `fleet-role restart` and `fleet-role upgrade`, which restart the selected nodes one at a time. A record in the
 // cluster lists the finished nodes, the pending ones and the node in progress (`active`), so the same command continues
-// an interrupted run.
-//
-//   planBeginning      check the whole queue, save a snapshot, write the record
-//   planNewTarget      replace the record of an upgrade whose version is no longer declared
-//   planContinuation   restart, verify and uncordon each node, then check the whole cluster and delete the record
+// an interrupted run. beginning.ts writes that record, and continuation.ts works through it.
 //
 // For example, a run is killed while n2 restarts. The next one finds n2 in progress. If k3s is a new process there, it
 // only verifies n2. Otherwise, it restarts n2 first.

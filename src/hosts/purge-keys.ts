@@ -6,6 +6,7 @@ import type { LeftoverKeys } from '../state/purge-keys.js';
 import { quote } from '../text/quoting.js';
 import { DIRECTORY_FUNCTIONS } from './data-directory/set-datastore-aside.js';
 import { describeFailure } from './remote/command.js';
+import { valuesIn } from './remote/output.js';
 import { remoteScript } from './remote/script.js';
 import type { Result } from './ssh/connection.js';
 
@@ -25,8 +26,7 @@ export function parseKeys(result: Result): Known<LeftoverKeys> {
   if (result.kind !== 'done') return unknown(describeFailure(result));
   const lines = [...new Set(result.stdout.split('\n'))];
   if (!lines.includes('end')) return unknown('the list of files is incomplete');
-  const pathsOf = (kind: string): readonly string[] =>
-    lines.flatMap((line) => (line.startsWith(`${kind} `) ? line.slice(kind.length + 1) : []));
+  const pathsOf = (kind: string): readonly string[] => valuesIn(lines, kind);
   return known({
     paths: pathsOf('secret'),
     external: pathsOf('external'),

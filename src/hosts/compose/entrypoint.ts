@@ -7,7 +7,7 @@ import type { Runtime } from '../runtime.js';
 import { FILE_FUNCTIONS, overrideText } from './files.js';
 import { inspectProject } from './inspect-project.js';
 import { observe } from './observe.js';
-import { INSTALLED_ENTRYPOINT, mayReplaceEntrypoint, type Project, projectPreamble } from './project.js';
+import { INSTALLED_ENTRYPOINT, mayReplaceEntrypoint, type Project, runInProject } from './project.js';
 import { compose } from './runtime.js';
 
 const SCRIPT = 'node-entrypoint.sh';
@@ -25,7 +25,7 @@ export const composeWithEntrypoint: Runtime = {
     const project = await inspectProject({ connection, host });
     const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
     const script = isWanted ? installScript(project) : restoreScript(project);
-    const installed = await connection.run(projectPreamble(host) + FILE_FUNCTIONS + script, '', 60);
+    const installed = await runInProject(own, FILE_FUNCTIONS + script, 60);
     return installed.kind === 'done'
       ? OK
       : failed(`The entrypoint could not be replaced: ${describeFailure(installed)}.`);

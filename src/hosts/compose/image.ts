@@ -9,7 +9,6 @@
 // Any other image that exists is *ready*, which means only that there is nothing to build or pull. Its version may
 // still be wrong. This file reports that version, and the preflight checks judge it.
 
-import { asset } from '../../assets.js';
 import type { Host } from '../../fleet/fleet.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { type Known, known, unknown } from '../../state/observed/known.js';
@@ -18,10 +17,11 @@ import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../probes/preflight.js';
 import { parseTokenDigest, TOKEN_DIGEST } from '../probes/token-digest.js';
 import { describeFailure } from '../remote/command.js';
+import { fieldIn } from '../remote/output.js';
 import type { ConnectedHost, StartRequest } from '../runtime.js';
 import { composeCommand } from './advice.js';
 import { inspectProject } from './inspect-project.js';
-import { currentContainer, type Project, projectPreamble } from './project.js';
+import { currentContainer, loadServiceScript, type Project, runInProject } from './project.js';
 import { type ImageUpgrade, selectImageScript, stageImageCommand, stageImageScript } from './upgrade-image.js';
 
 export const BUILD_SECONDS = 900;
@@ -54,14 +54,14 @@ async function buildOrPull(
   { step, progress }: StartRequest,
   before: Inspection,
 ): Promise<Known<Inspection>> {
-  const { host, connection, inspections } = target;
+  const { host, inspections } = target;
   const { image } = before;
   // An image's source is `build` or `pull`, which is also the subcommand of `docker compose` that obtains it.
   const subcommand = image.source;
   progress(`${subcommand === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${host.name}.`);
   const upgrade = describeUpgrade(host, project, step);
   const script = upgrade ? stageImageScript(upgrade, subcommand) : `compose ${subcommand} ${quote(service)} >&2`;
-  const result = await connection.run(projectPreamble(host) + script, '', BUILD_SECONDS);
+  const result = await runInProject(target, script, BUILD_SECONDS);
   // The run caches the host's list of images, which may have changed.
   inspections?.memory.forget();
   if (result.kind !== 'done') return known({ ...before, image: { ...image, error: describeFailure(result) } });
@@ -76,24 +76,22 @@ async function buildOrPull(
 
 /** `wantedVersions` has the target of an upgrade, or else the k3s versions that the servers run. */
 async function inspectImage(
-  { host, connection }: ConnectedHost,
+  target: ConnectedHost,
   project: Project,
   service: string,
   step: StartStep,
   wantedVersions: readonly string[],
 ): Promise<Known<Inspection>> {
+  const { host } = target;
   // If the service's image is missing, the token's digest is computed in the image of the host's current container.
   const fallbackImage = currentContainer(project)?.image ?? '';
   const upgrade = describeUpgrade(host, project, step);
-  const select = upgrade
-    ? selectImageScript(upgrade)
-    : `${asset('hosts/compose/image.sh')}load_service ${quote(host.composeProject)} ${quote(service)}\n`;
-  const script = `${projectPreamble(host)}${select}inspect_image ${quote(fallbackImage)} ${quote(SCRIPT_IN_IMAGE)}`;
-  const result = await connection.run(script, '', INSPECT_SECONDS);
+  const select = upgrade ? selectImageScript(upgrade) : loadServiceScript(service);
+  const inspect = `inspect_image ${quote(fallbackImage)} ${quote(SCRIPT_IN_IMAGE)}`;
+  const result = await runInProject(target, select + inspect, INSPECT_SECONDS);
   if (result.kind !== 'done') return unknown(describeFailure(result));
 
-  // Each line of the output is a key and its value, such as `source build`.
-  const field = (key: string): string => new RegExp(`^${key} (.*)$`, 'm').exec(result.stdout)?.[1] ?? '';
+  const field = (key: string): string => fieldIn(result.stdout, key);
   const name = field('image');
   const source = field('source') === 'build' ? 'build' : 'pull';
   const exists = field('id') !== '';

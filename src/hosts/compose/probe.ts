@@ -4,7 +4,6 @@
 // A running container is asked with `docker exec`, and a stopped one is read with `docker cp`. Each line of output
 // starts with the container's role, as in `server runs k3s-server` or `server there db/etcd/member/wal`.
 
-import { asset } from '../../assets.js';
 import { CRITICAL_FLAG_NAMES } from '../../fleet/critical-flags.js';
 import type { Role } from '../../fleet/fleet.js';
 import { type CaBundle, type Certificate, SPLIT_FLAGS, type SplitFlag } from '../../state/observed/host.js';
@@ -16,7 +15,7 @@ import { bundlesIn, firstExpiryIn } from '../probes/certificates.js';
 import { nodeFactsFunction, parseNodeFacts } from '../probes/node-facts.js';
 import { firstLine } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
-import { CONTAINER_DATA_DIR, type Container, ROLE_MOUNT } from './project.js';
+import { CONTAINER_DATA_DIR, type Container, loadServiceScript, ROLE_MOUNT } from './project.js';
 
 const SETTING_FILTERS = remoteScript('hosts/compose/setting-filters.sh', {
   SPLIT_FLAGS: SPLIT_FLAGS.join('|'),
@@ -69,14 +68,11 @@ function buildProbeCommands({ container, readsDefinition, readsDatastore }: Cont
 
 /** Probes the datastore of a server that has no container, with `image`, or else with the image of `service`. */
 export function volumeProbeScript(source: string, image: string | null, service: string): string {
-  const select =
-    image === null
-      ? `${asset('hosts/compose/image.sh')}load_service "$project" ${quote(service)}`
-      : `image=${quote(image)}`;
+  const select = image === null ? loadServiceScript(service) : `image=${quote(image)}\n`;
   const run = `docker run --rm --pull never --network none --user 0 --volume ${quote(`${source}:${CONTAINER_DATA_DIR}:ro`)} --entrypoint /bin/sh "$image" -c ${quote(DATASTORE_PROBE)}`;
   // Docker would create a missing source. A directory may exist in Docker's virtual machine only, so it stays unknown.
   const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${quote(source)} >/dev/null`;
-  return `{\n${select}\n${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
+  return `{\n${select}${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
 }
 
 /** What the probe has found in one container, or in the server's volume. */

@@ -1,11 +1,14 @@
 // What fleet-role knows of a Compose host. Its project has two k3s services, one for each role, and a role directory,
 // fleet-role.d, that both mount. inspect-project.ts reads all of this from the host.
 
+import { asset } from '../../assets.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { EngineFault } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import type { Format1 } from '../format-migration/compose.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
+import type { ConnectedHost } from '../runtime.js';
+import type { Result } from '../ssh/connection.js';
 import type { EnvVariable } from './env.js';
 
 /** The mount point of the role directory in both services. */
@@ -150,6 +153,16 @@ compose() { docker compose --project-name "$project" "$@"; }
 cd ${projectDirectory(host)} || ${onMissingDirectory}
 ${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
 `;
+}
+
+/** Runs a script after `projectPreamble`. */
+export function runInProject({ connection, host }: ConnectedHost, script: string, seconds: number): Promise<Result> {
+  return connection.run(projectPreamble(host) + script, '', seconds);
+}
+
+/** Defines the functions of image.sh, and reads the service's definition and image with them. */
+export function loadServiceScript(service: string): string {
+  return `${asset('hosts/compose/image.sh')}load_service "$project" ${quote(service)}\n`;
 }
 
 /** Whether both the container and its service definition mount the role directory. Null skips either test. */

@@ -1,14 +1,13 @@
 // On Compose's bridge network, the collection's server publishes its API port on the host, and its agent publishes
 // nothing. An agent can therefore run beside something that has that port, such as a k3d cluster, until its promotion.
 
-import { asset } from '../../assets.js';
 import type { Role } from '../../fleet/fleet.js';
 import { type ConfigProblem, configFailure } from '../../state/role-change/config-problem.js';
-import { quote, quoteWords } from '../../text/quoting.js';
+import { quoteWords } from '../../text/quoting.js';
 import { run } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
-import { listContainers, type Project, projectPreamble } from './project.js';
+import { listContainers, loadServiceScript, type Project, projectPreamble } from './project.js';
 
 /** An entry of `ports` in the output of `docker compose config`. */
 interface PublishedPort {
@@ -29,8 +28,8 @@ export async function checkPublishedPorts(
 ): Promise<readonly ConfigProblem[]> {
   const definition = project.definitions[role];
   if (!definition?.publishesPorts) return [];
-  const load = `${asset('hosts/compose/image.sh')}load_service "$project" ${quote(definition.service)}\n`;
-  const script = projectPreamble(host) + load + remoteScript('hosts/compose/published-ports.sh');
+  const script =
+    projectPreamble(host) + loadServiceScript(definition.service) + remoteScript('hosts/compose/published-ports.sh');
   const [json = '', ...users] = (await run(connection, script)).split('\n');
   const ports: readonly PublishedPort[] = JSON.parse(/\[.*]/.exec(json)?.[0] ?? '[]');
   return ports.flatMap((port) => {

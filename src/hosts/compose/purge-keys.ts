@@ -11,7 +11,7 @@ import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import { locateDatastore } from './datastore.js';
 import { inspectProject } from './inspect-project.js';
-import { CONTAINER_DATA_DIR, instanceOf, isUp, type Project, projectPreamble } from './project.js';
+import { CONTAINER_DATA_DIR, instanceOf, isUp, type Project, runInProject } from './project.js';
 
 const FUNCTIONS = remoteScript('hosts/compose/purge-keys.sh', { ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR });
 
@@ -44,7 +44,7 @@ export async function purgeKeys(
 
 /** Lists the keys if `confirmed` is null, and otherwise deletes those paths. */
 async function runOnServerFiles(
-  { connection, host }: ConnectedHost,
+  own: ConnectedHost,
   project: Project,
   confirmed: readonly string[] | null,
 ): Promise<Known<LeftoverKeys>> {
@@ -64,5 +64,5 @@ async function runOnServerFiles(
   const access = confirmed === null ? ':ro' : '';
   lines.push(`${enter} '${access}' ${quote(agent.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
   const seconds = confirmed === null ? LIST_SECONDS : PURGE_SECONDS;
-  return parseKeys(await connection.run(projectPreamble(host) + FUNCTIONS + lines.join('\n'), '', seconds));
+  return parseKeys(await runInProject(own, FUNCTIONS + lines.join('\n'), seconds));
 }

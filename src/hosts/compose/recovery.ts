@@ -20,9 +20,8 @@ import {
 import { asUnknown } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
-import type { Result } from '../ssh/connection.js';
 import { inspectProject } from './inspect-project.js';
-import { CONTAINER_DATA_DIR, type Container, isUp, projectPreamble, ROLE_MOUNT } from './project.js';
+import { CONTAINER_DATA_DIR, type Container, isUp, ROLE_MOUNT, runInProject } from './project.js';
 
 const WRAPPER = 'reset-container.sh';
 const CONTAINER = `"$project-${RESET_JOB}"`;
@@ -48,10 +47,6 @@ async function findServer(own: ConnectedHost): Promise<Known<Server>> {
   return known({ service: definition.service, container });
 }
 
-function runScript({ connection, host }: ConnectedHost, script: string, seconds: number): Promise<Result> {
-  return connection.run(projectPreamble(host) + script, '', seconds);
-}
-
 /** The command that starts `sh` in a one-off container. `options` are those of `run`, and `files` those of Compose. */
 function shellIn({ service }: Server, options = '--rm', files = ''): string {
   return `compose ${files} run ${options} --no-deps -T --entrypoint /bin/sh ${quote(service)}`;
@@ -60,13 +55,8 @@ function shellIn({ service }: Server, options = '--rm', files = ''): string {
 export async function inspectDatastore(own: ConnectedHost, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
   const server = await findServer(own);
   if (server.kind === 'unknown') return server;
-  return parseInspection(
-    await runScript(
-      own,
-      `${shellIn(server.value)} ${inspectArguments(CONTAINER_DATA_DIR, query)}`,
-      query.timeoutSeconds,
-    ),
-  );
+  const script = `${shellIn(server.value)} ${inspectArguments(CONTAINER_DATA_DIR, query)}`;
+  return parseInspection(await runInProject(own, script, query.timeoutSeconds));
 }
 
 export async function changeDatastore(own: ConnectedHost, step: DatastoreAction): Promise<StepResult> {
@@ -74,7 +64,7 @@ export async function changeDatastore(own: ConnectedHost, step: DatastoreAction)
   if (found.kind === 'unknown') return failed(`The datastore cannot be reached: ${found.why}.`);
   const server = found.value;
   const run = async (script: string): Promise<StepResult> =>
-    datastoreResult(await runScript(own, script, step.timeoutSeconds + GRACE_SECONDS));
+    datastoreResult(await runInProject(own, script, step.timeoutSeconds + GRACE_SECONDS));
   if (isUp(server.container))
     return failed(`The container ${server.container.name} is still running. Stop it, then retry.`);
   if (step.action !== 'reset-cluster') {
@@ -88,7 +78,7 @@ export async function changeDatastore(own: ConnectedHost, step: DatastoreAction)
   }
   // The reset runs the server's own command line, so that k3s gets the same flags.
   const format = '[{{json .Config.Entrypoint}},{{json .Config.Cmd}}]';
-  const inspected = await runScript(own, `docker inspect --format '${format}' ${server.container.id}`, 60);
+  const inspected = await runInProject(own, `docker inspect --format '${format}' ${server.container.id}`, 60);
   if (inspected.kind !== 'done') return datastoreResult(inspected);
   const entrypointAndCommand: readonly (readonly string[] | null)[] = JSON.parse(inspected.stdout);
   const command = entrypointAndCommand.flatMap((words) => words ?? []);

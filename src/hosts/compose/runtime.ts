@@ -4,17 +4,16 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { ReachedHost } from '../../state/observed/host.js';
 import { valueOr } from '../../state/observed/known.js';
 import { quote } from '../../text/quoting.js';
-import { toStepResult } from '../data-directory/sqlite-backup.js';
 import { upgradeScript } from '../format-migration/compose.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import { onHostError } from '../remote/command.js';
+import { onHostError, toStepResult } from '../remote/command.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
 import { writeRoleFilesScript } from './files.js';
 import { inspectStart } from './image.js';
 import { inspectProject } from './inspect-project.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { observe } from './observe.js';
-import { HOLDER_FILE, projectDirectory, projectPreamble } from './project.js';
+import { HOLDER_FILE, projectDirectory, projectPreamble, runInProject } from './project.js';
 import { listKeys, purgeKeys } from './purge-keys.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
 import { declaredNames } from './server-settings.js';
@@ -49,14 +48,14 @@ export const compose: Runtime = {
         // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
         const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
         const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity };
-        return runInProject(own, writeRoleFilesScript(files) + recordServers);
+        return runStep(own, writeRoleFilesScript(files) + recordServers);
       }
       case 'mark-recovery':
       case 'unmark-recovery':
       case 'record-recovery': {
         const { name, text } = buildRecoveryFile(step);
         const sync = text === null ? 'sync fleet-role.d' : `sync fleet-role.d fleet-role.d/${name}`;
-        return runInProject(own, writeRoleFilesScript({ [name]: text }) + sync);
+        return runStep(own, writeRoleFilesScript({ [name]: text }) + sync);
       }
       case 'back-up-datastore':
       case 'reset-cluster':
@@ -88,7 +87,7 @@ async function inspectAndExecute(
   // A project in an earlier stored format is upgraded before its guards change.
   const upgrade = changesGuards ? upgradeScript(project) : '';
   if (upgrade !== '') {
-    const upgraded = await runInProject(own, upgrade);
+    const upgraded = await runStep(own, upgrade);
     if (!upgraded.ok) return upgraded;
     // The upgrade can shift the line numbers of .env.
     project = await inspectProject(own);
@@ -96,7 +95,7 @@ async function inspectAndExecute(
 
   const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
   const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
-  const result = 'script' in work ? await runInProject(own, work.script, work.seconds) : work.result;
+  const result = 'script' in work ? await runStep(own, work.script, work.seconds) : work.result;
   if (!result.ok || step.action !== 'prepare-service') return result;
 
   // A server that keeps its datastore also keeps its manifests.
@@ -123,7 +122,7 @@ async function writeRole(own: ConnectedHost, role: Role | null, observed: Reache
     if (!carried.ok) return carried;
   }
   const removeHolderFile = writeRoleFilesScript({ [HOLDER_FILE]: null });
-  return runInProject(own, roleFileScript(own.host, role) + removeHolderFile + readBackScript(role, observed), 120);
+  return runStep(own, roleFileScript(own.host, role) + removeHolderFile + readBackScript(role, observed), 120);
 }
 
 /** Writes the role file and the two files that accompany it. The empty role is a fence, and null removes all three. */
@@ -140,6 +139,6 @@ function readBackScript(role: Role | '' | null, { services }: ReachedHost): stri
   return `${asset('hosts/compose/role-read-back.sh')}await_role ${quote(service.name)} ${quote(role)}`;
 }
 
-async function runInProject({ connection, host }: ConnectedHost, script: string, seconds = 60): Promise<StepResult> {
-  return toStepResult(await connection.run(projectPreamble(host) + script, '', seconds));
+async function runStep(own: ConnectedHost, script: string, seconds = 60): Promise<StepResult> {
+  return toStepResult(await runInProject(own, script, seconds));
 }

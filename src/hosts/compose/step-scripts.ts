@@ -123,7 +123,10 @@ function writeJoinUrl({ host, project }: WorkContext, url: string): Work {
   return { script: writeRoleFilesScript({ 'join-url': url }) + editEnvScript(edits) };
 }
 
-/** Configures the new role, and creates its container without starting it. */
+/**
+ * Configures the new role, and creates its container without starting it. The manifests are then moved in that
+ * container's volumes, and a service that Compose cannot create fails here, while the host is still fenced.
+ */
 function prepareService(context: WorkContext, step: PrepareStep): Work {
   const { host, observed, project } = context;
   if (project.definitions[step.role] === null)
@@ -145,6 +148,10 @@ function cleanAgent(context: WorkContext): Work {
   return { script: stop + configureScript(context, 'agent', settings), seconds: 120 };
 }
 
+/**
+ * Creates the container even if `prepareService` has just done so. A start also follows a plain stop or an interrupted
+ * run, and the container may then have outdated settings, or a network that no longer exists.
+ */
 function startService(context: WorkContext, role: Role): Work {
   const { project } = context;
   if (runsK3s(context, role) && observedService(context, role)?.state === 'running') return NOTHING_TO_DO;

@@ -1,11 +1,8 @@
 // Backs up a SQLite datastore under either runtime. The server is the cluster's only one, so a single script stops it,
 // copies the files and installs any new release. If that script fails or loses its connection, it starts k3s again.
 
-import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { quote } from '../../text/quoting.js';
-import { describeFailure } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
-import type { Result } from '../ssh/connection.js';
 
 export const BACKUP_SECONDS = 900;
 
@@ -28,11 +25,4 @@ stop_k3s() { ${server.stop}; }
 is_stopped() { ${server.isStopped}; }
 ${remoteScript('hosts/data-directory/sqlite-backup.sh', { START: server.start, EARLIER: keepsEarlier ? 'keep' : 'prune' })}${afterCopy}
 trap - EXIT\n`;
-}
-
-/** The result of a step's script. It names any backup that the script has made, even if a later command failed. */
-export function toStepResult(result: Result): StepResult {
-  const outcome = result.kind === 'done' ? OK : failed(`${describeFailure(result)}.`);
-  const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
-  return backup === undefined ? outcome : { ...outcome, backup };
 }

@@ -3,6 +3,7 @@ import { known, unknown } from '../../state/observed/known.js';
 import type { DatastoreEvidence } from '../../state/observed/status-evidence.js';
 import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote/command.js';
+import { fieldIn } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
 import { ETCD_FUNCTIONS, etcdHealth, type ProbeTarget } from './preflight.js';
 
@@ -23,7 +24,7 @@ export async function readEtcdStatus({
     return { metrics: failure, health: failure, bytes: null };
   }
   const value = (name: string): number | null => metricValue(result.stdout, `${name} `);
-  const health = etcdHealth((key) => new RegExp(`^${key} (.*)$`, 'm').exec(result.stdout)?.[1] ?? '');
+  const health = etcdHealth((key) => fieldIn(result.stdout, key));
   const [hasLeader, isLeader] = [value('etcd_server_has_leader'), value('etcd_server_is_leader')];
   const kibibytes = value('kibibytes');
   const quota = value('etcd_server_quota_backend_bytes');

@@ -3,6 +3,7 @@ import { type Known, known, unknown } from '../../state/observed/known.js';
 import type { UrlProbe } from '../../state/observed/observation.js';
 import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote/command.js';
+import { fieldIn } from '../remote/output.js';
 import type { Connection } from '../ssh/connection.js';
 import { type ProbeTarget, portState, REQUEST_FUNCTIONS } from './preflight.js';
 
@@ -24,7 +25,7 @@ export async function reachUrl(
   const command = [...execPrefix, 'sh', '-c', script, 'sh', target.host, String(target.port)];
   const result = await connection.run(command.map(quote).join(' '), '', PROBE_SECONDS);
   if (result.kind !== 'done') return { answers: unknown(describeFailure(result)), addresses: [] };
-  const state = portState(/^port-0 (.*)$/m.exec(result.stdout)?.[1] ?? '');
+  const state = portState(fieldIn(result.stdout, 'port-0'));
   return {
     answers: state.kind === 'known' ? known(state.value === 'open') : state,
     addresses: result.stdout.match(RESOLVED) ?? [],

@@ -6,6 +6,7 @@ import { backupName, type SourceEvidence } from '../../state/recovery/request.js
 import { quote } from '../../text/quoting.js';
 import { relevantLines } from '../probes/logs.js';
 import { describeFailure } from '../remote/command.js';
+import { valuesIn } from '../remote/output.js';
 import type { Connection, Result } from '../ssh/connection.js';
 import { isCorruptDatabase, type MetaSample } from './bbolt.js';
 
@@ -49,8 +50,7 @@ const WAL_BYTES = 128_000_000;
 /** Parses the `KEY VALUE` lines that the script prints for `inspect`. */
 export function parseInspection(result: Result): Known<SourceEvidence> {
   if (result.kind !== 'done') return unknown(describeFailure(result));
-  const all = (key: string): readonly string[] =>
-    result.stdout.split('\n').flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length + 1) : []));
+  const all = (key: string): readonly string[] => valuesIn(result.stdout.split('\n'), key);
   const field = (key: string): string => all(key)[0] ?? '';
   const source = (['intact', 'missing', 'damaged'] as const).find((each) => each === field('source'));
   const token = (['matches', 'differs', 'missing'] as const).find((each) => each === field('token'));

@@ -1,4 +1,4 @@
-import { failed, type StepResult } from '../../operations/step-result.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { Unreachable } from '../../state/observed/host.js';
 import { type Known, unknown } from '../../state/observed/known.js';
 import type { ConfigProblem } from '../../state/role-change/config-problem.js';
@@ -82,6 +82,13 @@ export function describeFailure(result: Exclude<Result, { kind: 'done' }>): stri
       return firstLine(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
     }
   }
+}
+
+/** The result of a step's script. It names any backup that the script has made, even if a later command failed. */
+export function toStepResult(result: Result): StepResult {
+  const outcome = result.kind === 'done' ? OK : failed(`${describeFailure(result)}.`);
+  const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
+  return backup === undefined ? outcome : { ...outcome, backup };
 }
 
 /** Long enough for ssh's keepalive messages to end a connection whose host is gone. */

@@ -18,3 +18,13 @@ export function firstLine(text: string): string {
 export function shortenLine(line: string): string {
   return line.length > 400 ? `${line.slice(0, 200)}…${line.slice(-200)}` : line;
 }
+
+/** Scripts print records of the form `KEY VALUE`. This returns the values of one key. */
+export function valuesIn(records: readonly string[], key: string): readonly string[] {
+  return records.filter((each) => each.startsWith(`${key} `)).map((each) => each.slice(key.length + 1));
+}
+
+/** The value in the first line of the form `KEY VALUE`; empty if there is none. */
+export function fieldIn(output: string, key: string): string {
+  return new RegExp(`^${key} (.*)$`, 'm').exec(output)?.[1] ?? '';
+}

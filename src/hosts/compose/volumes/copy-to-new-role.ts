@@ -23,7 +23,7 @@ import { remoteScript } from '../../remote/script.js';
 import type { ConnectedHost } from '../../runtime.js';
 import { BUILD_SECONDS } from '../image.js';
 import { observe } from '../observe.js';
-import { HOLDER_FILE, otherRole, projectPreamble } from '../project.js';
+import { HOLDER_FILE, otherRole, runInProject } from '../project.js';
 import { NO_SPACE, reclaimCommand, runArguments, type StorageContainer } from './helper-container.js';
 import { readLayout, readStorage } from './inspect.js';
 import { writeHolderScript } from './owning-role.js';
@@ -143,17 +143,17 @@ function job(container: StorageContainer, operation: 'stage' | 'publish' | 'disc
 }
 
 async function run(
-  { connection, host }: ConnectedHost,
+  own: ConnectedHost,
   container: StorageContainer,
   script: string,
   seconds = COPY_SECONDS,
 ): Promise<StepResult> {
-  const result = await connection.run(projectPreamble(host) + script, '', seconds);
+  const result = await runInProject(own, script, seconds);
   // The last operation of a copy says whether there was any data.
   if (result.kind === 'done') return /^published$/m.test(result.stdout) ? OK : IDLE;
   const fix =
     result.kind === 'exited' && result.code === NO_SPACE
-      ? `Free some space, then run this again. To delete the copies that were set aside, run "${reclaimCommand(host, container)}" there`
+      ? `Free some space, then run this again. To delete the copies that were set aside, run "${reclaimCommand(own.host, container)}" there`
       : 'Fix that, then run this again';
   return notCopied(`${describeFailure(result)}. ${fix}`);
 }

@@ -9,11 +9,12 @@ import { type Known, known, unknown } from '../../../state/observed/known.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../../../state/volumes.js';
 import { quote } from '../../../text/quoting.js';
 import { describeFailure } from '../../remote/command.js';
+import { valuesIn } from '../../remote/output.js';
 import { remoteScript } from '../../remote/script.js';
 import type { ConnectedHost } from '../../runtime.js';
 import { composeCommand } from '../advice.js';
 import { inspectProject } from '../inspect-project.js';
-import { CONTAINER_DATA_DIR, otherRole, type Project, projectPreamble } from '../project.js';
+import { CONTAINER_DATA_DIR, otherRole, type Project, runInProject } from '../project.js';
 import { leftoverCommand, reclaimCommand, runArguments, type StorageContainer } from './helper-container.js';
 import { type MountChange, mountChange, storagePlaces, survives, unchangedMounts } from './mounts.js';
 
@@ -48,16 +49,12 @@ export async function readLayout(own: ConnectedHost, role: Role, isRestart = fal
   return known({ project, change, container: places && { ...places, image: node.image, imageName: node.imageName } });
 }
 
-async function readRecords(
-  { connection, host }: ConnectedHost,
-  script: string,
-  seconds: number,
-): Promise<Known<Records>> {
-  const result = await connection.run(projectPreamble(host) + script, '', seconds);
+async function readRecords(own: ConnectedHost, script: string, seconds: number): Promise<Known<Records>> {
+  const result = await runInProject(own, script, seconds);
   if (result.kind !== 'done') return unknown(describeFailure(result));
   const records = result.stdout.split('\0');
   if (!records.includes('end ')) return unknown('the listing is incomplete');
-  return known((key) => records.flatMap((each) => (each.startsWith(`${key} `) ? each.slice(key.length + 1) : [])));
+  return known((key) => valuesIn(records, key));
 }
 
 export async function readStorage(

@@ -58,7 +58,10 @@ export function planSteps(start: ClusterState): SimulatedRun {
   return { steps, refused: next.refused, end: state };
 }
 
-/** Like `nextSteps`, except that a run which is all or nothing first looks ahead for refusals. */
+/**
+ * Like `nextSteps`, except that a run which is all or nothing first looks ahead for refusals. Each observation before
+ * the first write may show a new one, so the result of an earlier round is not reused.
+ */
 export function planRound(state: ClusterState): NextSteps {
   const whole = isAllOrNothing(state) ? planSteps(state) : null;
   return whole?.steps.length === 0 ? stop(whole.refused) : nextSteps(state);

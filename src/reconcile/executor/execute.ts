@@ -77,8 +77,7 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
 async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
   const { view, observer, outcome } = run;
   const { sleep, retryTimeoutSeconds } = run.options;
-  // If the run has been cancelled already, the loop makes no pass, and the refusals of this plan are returned.
-  let next = planRound(view.state);
+  let next: NextSteps | undefined;
   /** The time at which the run stops waiting for a refusal to clear. Null while the run is not waiting. */
   let retryDeadline: number | null = null;
 
@@ -117,7 +116,8 @@ async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
     await sleep(REFUSAL_POLL_MILLISECONDS);
     await observer.observeEverything();
   }
-  return next.refused;
+  // If the run has been cancelled already, the loop has made no pass, and so no plan.
+  return (next ?? planRound(view.state)).refused;
 }
 
 /**

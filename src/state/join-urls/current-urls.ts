@@ -9,7 +9,7 @@ import { isDriftCheck } from '../run-kind.js';
 import { inferApiPort } from './api-port.js';
 import { CertificateNames, mustJoinAsServer } from './certificate-names.js';
 import { chooseJoinUrl } from './choose-url.js';
-import { Endpoints } from './endpoints.js';
+import { Endpoints, mayRunProxy } from './endpoints.js';
 
 // Chooses the URL through which each host joins at its next start. The inventory's URL is the goal, but a host must be
 // able to restart at any moment of a change, so a URL is written only once its server is a healthy voter that stays. A
@@ -121,8 +121,7 @@ export class JoinUrls {
   needsProbe(url: string): boolean {
     const target = this.targetOf(url);
     if (target === undefined) return true;
-    const isAgent = target.desiredRole === 'agent' && target.entry.before?.role !== 'server' && !target.isMember;
-    return isAgent && this.#hostAt(url) === undefined && this.#isDeclared(this.#addressIn(url) ?? '');
+    return mayRunProxy(target) && this.#hostAt(url) === undefined && this.#isDeclared(this.#addressIn(url) ?? '');
   }
 
   /**

@@ -105,9 +105,8 @@ export class Endpoints {
       this.#findMemberAt(name) ?? (isIpAddress(name) ? undefined : this.#findDepartingServerAt(url, hostAt));
     if (server !== undefined || this.answers(url) === true) return server;
     const owner = hostAt(name) ?? named;
-    // An offline plan cannot probe, and a proxy may run on an agent.
-    const mayBeProxy = !state.observed.isLive && owner?.desiredRole === 'agent' && !isOrWasMember(owner);
-    return mayBeProxy ? undefined : owner;
+    // An offline plan cannot probe, so it has to assume that a proxy answers there.
+    return !state.observed.isLive && owner && mayRunProxy(owner) ? undefined : owner;
   }
 
   #findMemberAt(address: string): HostFacts | undefined {
@@ -130,6 +129,11 @@ export class Endpoints {
     const reporting = this.#facts.hosts.filter(({ node }) => node?.addresses?.includes(address));
     return reporting.length === 1 ? reporting[0] : undefined;
   }
+}
+
+/** A join URL that leads to a host which has only ever been an agent can work only through a proxy there. */
+export function mayRunProxy(host: HostFacts): boolean {
+  return host.desiredRole === 'agent' && !isOrWasMember(host);
 }
 
 function isOrWasMember({ isMember, entry }: HostFacts): boolean {

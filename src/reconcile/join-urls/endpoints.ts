@@ -38,13 +38,17 @@ export async function withJoinUrlProbes(
   { hosts, cluster, sleep }: Clients,
 ): Promise<Observation> {
   const endpoints = await observeEndpoints(desired, observed, hosts, sleep);
-  const facts = new Facts({ desired, observed: { ...observed, endpoints }, intent: ANY_INTENT });
+  const facts = factsWithProbes(desired, observed, endpoints);
   return { ...observed, endpoints, certificateNames: await observeCertificateNames(facts, cluster) };
 }
 
-/**
- * Probes each join URL that does not name a server's API port. Undefined if the hosts have no network, as in a test.
- */
+/** `Facts` caches the node names for each observation, so the observation is copied only if there are probes. */
+function factsWithProbes(desired: Desired, observed: Observation, endpoints: Observation['endpoints']): Facts {
+  const hasProbes = Boolean(endpoints?.size || observed.endpoints?.size);
+  return new Facts({ desired, observed: hasProbes ? { ...observed, endpoints } : observed, intent: ANY_INTENT });
+}
+
+/** Probes each join URL that does not name a server's API port. Undefined if the hosts have no network, as in a test. */
 export async function observeEndpoints(
   desired: Desired,
   observed: Observation,
@@ -53,7 +57,7 @@ export async function observeEndpoints(
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
   // A probe's result can change which host a URL is taken to name, so earlier results must not decide what is probed.
-  const facts = new Facts({ desired, observed: { ...observed, endpoints: undefined }, intent: ANY_INTENT });
+  const facts = factsWithProbes(desired, observed, undefined);
   // A run's own steps can make a virtual address fail over, so after its first step it keeps the earlier results.
   const hasBegun = observed.done.length > 0;
   const probes = new Map(hasBegun ? observed.endpoints : []);

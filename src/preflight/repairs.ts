@@ -1,7 +1,7 @@
-import { canGuardAgent } from '../diagnosis/host/installation.js';
+import { needsGuardsBeforeInstallation } from '../diagnosis/host/installation.js';
 import { displacesPods } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
-import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 import { isGivenUp } from '../state/lost-hosts/absence.js';
 import { isPendingReplacement, listPendingReplacements } from '../state/lost-hosts/dead-voters.js';
 import { currentMaintenance } from '../state/restart/maintenance-progress.js';
@@ -66,7 +66,7 @@ function isRepairOfReachedHost(facts: Facts, plan: PlannedSteps, host: HostFacts
 
 function isUnsafeToLeave(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
   // A server with a superseded datastore, or a host without k3s, could start a second cluster.
-  if (host.isSuperseded || isUnprovisionedServer(host) || canGuardAgent(facts, host)) return true;
+  if (host.isSuperseded || needsGuardsBeforeInstallation(facts, host)) return true;
   // A fenced node is in the middle of a change, and its k3s could not restart.
   if (host.hasFenceFile && !isNewlyInstalled(host) && (host.node !== null || host.isMember)) return true;
   // A second cluster blocks the runs that could clear the check, so it is stopped even if its server cannot join yet.

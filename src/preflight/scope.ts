@@ -1,4 +1,4 @@
-import { canGuardAgent } from '../diagnosis/host/installation.js';
+import { needsGuardsBeforeInstallation } from '../diagnosis/host/installation.js';
 import type { Host } from '../fleet/fleet.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Refusal } from '../operations/refusal.js';
@@ -134,7 +134,7 @@ export class Scope extends PlannedSteps {
     // The exception is a host without k3s, such as a freshly reinstalled n1. The apply stops and asks the
     // operator to install k3s there. Without a fence and the guards that enforce it, that could bootstrap a second
     // cluster, so even a step that only installs the guards has to run.
-    if (isUnprovisionedServer(host) || canGuardAgent(this.facts, host)) return steps.length > 0;
+    if (needsGuardsBeforeInstallation(this.facts, host)) return steps.length > 0;
     return !steps.every(isPrerequisite);
   }
 

@@ -12,7 +12,7 @@ import { type Advice, advise } from '../../operations/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import { APPLY, rejoin, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
-import type { HostFacts } from '../../state/host-facts.js';
+import { type HostFacts, isUnprovisionedServer } from '../../state/host-facts.js';
 import { isAddedAgent } from '../../state/lost-hosts/absence.js';
 import { isDriftCheck } from '../../state/run-kind.js';
 import { declareRole, installK3s } from '../advice/manual-actions.js';
@@ -79,9 +79,14 @@ function nameCommit({ state: { intent } }: Facts): string {
  * datastore or a Ready Node may be another machine or half way through a change, and one that is taken out is left
  * alone.
  */
-export function canGuardAgent(facts: Facts, host: HostFacts): boolean {
+function canGuardAgent(facts: Facts, host: HostFacts): boolean {
   if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(facts, host)) return false;
   return facts.isAdopted && !host.isMember && !host.hasServerData && !host.node?.ready && !host.isTakenOut;
+}
+
+/** Whether k3s is yet to be installed on the host, and could then start a second cluster unless guards prevent it. */
+export function needsGuardsBeforeInstallation(facts: Facts, host: HostFacts): boolean {
+  return isUnprovisionedServer(host) || canGuardAgent(facts, host);
 }
 
 function isGuardedAgent({ current }: HostFacts): boolean {

@@ -1,7 +1,6 @@
-import { canFenceBeforeInstallation, canGuardAgent } from '../../diagnosis/host/installation.js';
+import { canFenceBeforeInstallation, needsGuardsBeforeInstallation } from '../../diagnosis/host/installation.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
-import { isUnprovisionedServer } from '../../state/host-facts.js';
 import { step } from '../host-plan.js';
 
 // Provisioning tools start k3s as soon as they install it. On the first server in the inventory, that bootstraps a
@@ -14,8 +13,8 @@ export function planFencesBeforeInstallation(facts: Facts): readonly Step[] {
   if (!facts.members.isApiUp) return [];
   const steps: Step[] = [];
   for (const host of facts.hosts) {
-    const isServer = isUnprovisionedServer(host) && canFenceBeforeInstallation(facts, host);
-    if (!isServer && !canGuardAgent(facts, host)) continue;
+    if (!needsGuardsBeforeInstallation(facts, host) || !canFenceBeforeInstallation(facts, host)) continue;
+    const isServer = host.desiredRole === 'server';
     const role = isServer ? 'nobody' : 'agent';
     const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;
     if (!host.current?.hasGuards) steps.push(step(host, { action: 'install-guards' }, why));

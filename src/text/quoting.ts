@@ -23,3 +23,8 @@ export function shellWord(word: string): string {
 export function quoteWords(...words: readonly string[]): string {
   return `"${join(words)}"`;
 }
+
+/** A `cd` command for the operator. A leading `~/` stays unescaped, so that the shell expands it. */
+export function enterDirectory(directory: string): string {
+  return `cd ${shellWord(directory).replace(/^\\~(?=\/|$)/, '~')}`;
+}

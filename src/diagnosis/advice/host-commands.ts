@@ -2,6 +2,7 @@ import { dockerCommand, type Role } from '../../fleet/fleet.js';
 import { type Advice, advise } from '../../operations/advice.js';
 import { APPLY, type HostCommand, type RemedyAction, shellWords } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { enterDirectory } from '../../text/quoting.js';
 
 // The commands that a remedy has the operator run on a host, for either runtime.
 
@@ -167,12 +168,12 @@ export function removeRecoveryFiles(host: HostFacts): HostCommand {
 
 function removeFiles(kind: HostCommand['kind'], host: HostFacts, files: readonly string[]): HostCommand {
   const directory = host.runsUnderSystemd ? '/etc/github-runner' : `${host.host.directory}/fleet-role.d`;
-  return { kind, host: host.name, role: host.host.role, command: `${enter(directory)} && rm -f ${shellWords(files)}` };
-}
-
-/** A leading tilde stays unescaped, so that the shell expands it. */
-function enter(directory: string): string {
-  return `cd ${shellWords([directory]).replace(/^\\~/, '~')}`;
+  return {
+    kind,
+    host: host.name,
+    role: host.host.role,
+    command: `${enterDirectory(directory)} && rm -f ${shellWords(files)}`,
+  };
 }
 
 /**
@@ -181,7 +182,7 @@ function enter(directory: string): string {
  */
 export function returnToSqlite(host: HostFacts): readonly RemedyAction[] {
   const { name, current } = host;
-  const move = `${enter(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
+  const move = `${enterDirectory(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
   const stop = stopServer(host);
   const undo = (...commands: readonly string[]): HostCommand => ({
     ...stop,
@@ -198,7 +199,7 @@ export function returnToSqlite(host: HostFacts): readonly RemedyAction[] {
   const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
   const command = current?.recreateCommands?.server;
   // The directory is in the SSH user's home, so for any other user the command fails before it has changed anything.
-  const inProject = undo(enter(host.host.directory), stop.command, moveInVolume, setting);
+  const inProject = undo(enterDirectory(host.host.directory), stop.command, moveInVolume, setting);
   return [inProject, command ? { kind: 'start', host: name, role: 'server', command } : start];
 }
 

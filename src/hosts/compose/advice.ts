@@ -1,8 +1,9 @@
 // The `docker compose` commands that reports suggest to the operator, and the findings that call for them.
 
-import { join, quote } from 'shlex';
+import { join } from 'shlex';
 import { dockerCommand, type Host } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../state/observed/host.js';
+import { enterDirectory } from '../../text/quoting.js';
 import { isLiteral, variableIn } from './env.js';
 import type { Definition, Project } from './project.js';
 
@@ -13,8 +14,8 @@ export function composeCommand(host: Host, project: Project, ...args: readonly s
 
 /** `prefix` is shell text that precedes the word `docker`, such as the start of a pipeline. */
 export function commandInProject(host: Host, prefix: string, args: readonly string[]): string {
-  const directory = host.directory.startsWith('~/') ? `~/${quote(host.directory.slice(2))}` : quote(host.directory);
-  return `cd ${directory} && ${prefix}${join([...dockerCommand(host), 'compose', '-p', host.composeProject, ...args])}`;
+  const compose = join([...dockerCommand(host), 'compose', '-p', host.composeProject, ...args]);
+  return `${enterDirectory(host.directory)} && ${prefix}${compose}`;
 }
 
 /** Names the Compose files that are listed only in the inventory. */

@@ -13,6 +13,11 @@ export function powerOff({ name }: Pick<HostFacts, 'name'>): ManualAction {
   return { kind: 'power-off', host: name };
 }
 
+/** Advises giving up a machine that still answers SSH. `next` is what to run afterwards. */
+export function describePowerOff(name: string, next = 'this again'): string {
+  return `Only if ${name} is beyond repair, power it off and run ${next}.`;
+}
+
 /** Install k3s with the provisioning tool. */
 export function installK3s({ name }: HostFacts): ManualAction {
   return { kind: 'install', host: name };

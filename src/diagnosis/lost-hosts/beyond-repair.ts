@@ -1,11 +1,11 @@
 import { type Advice, hasCommands, inlineCommands, withFallback } from '../../operations/advice.js';
-import { STATUS } from '../../operations/remedy.js';
+import { type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { isBeingTurnedOff } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDownWithoutMember } from '../../state/lost-hosts/absence.js';
 import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
-import { powerOff } from '../advice/manual-actions.js';
+import { describePowerOff, powerOff } from '../advice/manual-actions.js';
 import type { HostDetector } from '../finding.js';
 import {
   adviseOnLeavingHost,
@@ -45,12 +45,16 @@ function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
 
 function addPowerOff({ nodeMapping }: Facts, host: HostFacts, repair: Advice): Advice {
   const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
-  if (mayBeOtherMachine) return repair;
-  const giveUp = `${host.name} is beyond repair, power it off`;
+  return mayBeOtherMachine ? repair : orPowerOff(host, repair, STATUS);
+}
+
+/** Adds that the operator can power the host off instead, and continue with `next`. */
+export function orPowerOff(host: HostFacts, repair: Advice, next: RemedyAction): Advice {
+  // A sentence that introduces commands has to come last, so the alternative goes inside it.
   const text = hasCommands(repair)
-    ? `${repair.text.replace(/:$/, '')} (if ${giveUp} instead):`
-    : `${repair.text} If ${giveUp} and run this again.`;
-  return withFallback({ ...repair, text }, powerOff(host), STATUS);
+    ? `${repair.text.replace(/:$/, '')} (if ${host.name} is beyond repair, power it off instead):`
+    : `${repair.text} ${describePowerOff(host.name)}`;
+  return withFallback({ ...repair, text }, powerOff(host), next);
 }
 
 function addFallback(repair: Advice, giveUp: GiveUpAdvice): Advice {

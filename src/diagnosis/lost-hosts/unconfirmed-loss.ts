@@ -7,6 +7,7 @@ import { isGivenUp } from '../../state/lost-hosts/absence.js';
 import { powerOff, reconnect } from '../advice/manual-actions.js';
 import type { Finding, HostDetector } from '../finding.js';
 import { connectionFixOf, datastoreUnknown, describeUnreachable, engineDown, obstacle } from '../host/access.js';
+import { orPowerOff } from './beyond-repair.js';
 
 // The edit declares an etcd member lost, but fleet-role gives a host up only once the cluster confirms that it is down.
 // Otherwise the removed server could start again, and rejoin or bootstrap a second cluster. For example, n3 is declared
@@ -33,8 +34,7 @@ function findAccessFault(facts: Facts, host: HostFacts): Finding | null {
   const { name, observation } = host;
   if (observation?.kind !== 'unreachable')
     return engineDown(facts, host) ?? datastoreUnknown(facts, host) ?? obstacle(facts, host);
-  const text =
-    `For an ordinary role change, repair the SSH connection instead. ${connectionFixOf(host) ?? ''}`.trimEnd();
+  const text = `For an ordinary role change, repair the SSH connection. ${connectionFixOf(host) ?? ''}`.trimEnd();
   return { cause: describeUnreachable(name, observation), fix: advise(text, reconnect(host)) };
 }
 
@@ -56,11 +56,8 @@ function explainStillPoweredOn(host: HostFacts, fault: Finding): Finding {
 }
 
 function explainActiveMember(host: HostFacts, fault: Finding): Finding {
-  const text = `If ${host.name} is beyond repair, power it off and run this again. ${fault.fix.text}`;
-  return {
-    cause: `${host.name} is in ${LOST_HOSTS}, but its etcd member still talks to the others. ${fault.cause}`,
-    fix: withFallback({ ...fault.fix, text }, powerOff(host), APPLY),
-  };
+  const cause = `${host.name} is in ${LOST_HOSTS}, but its etcd member still talks to the others. ${fault.cause}`;
+  return { cause, fix: orPowerOff(host, fault.fix, APPLY) };
 }
 
 function explainUnknownActivity(host: HostFacts): Finding {

@@ -1,3 +1,4 @@
+import { describePowerOff } from '../../diagnosis/advice/manual-actions.js';
 import { quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
@@ -24,10 +25,7 @@ export function adviseAfterFailure(facts: Facts, request: RecoveryRequest, { act
   // The marker is the first write to each server, so a failed disk shows here.
   const survivor = facts.host(facts.state.intent.host ?? '');
   if (action === 'mark-recovery' && survivor !== undefined && host !== survivor.name)
-    return [
-      RETRY,
-      `Only if ${host} is beyond repair, power it off and run ${quoteCommands(forcedRecovery(survivor, request))}.`,
-    ];
+    return [RETRY, describePowerOff(host, quoteCommands(forcedRecovery(survivor, request)))];
   if (action !== 'reset-cluster') return null;
   // The check before a reset reads only a part of the datastore or snapshot, so the reset may have found damage
   // elsewhere. After a rewind is abandoned, the old cluster works again, and needs no other survivor.

@@ -1,3 +1,4 @@
+import { describePowerOff } from '../../diagnosis/advice/manual-actions.js';
 import { addAlternative } from '../../diagnosis/lost-hosts/beyond-repair.js';
 import { advise, adviseInWords, inlineCommands } from '../../operations/advice.js';
 import { noticeAsAdvice, type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
@@ -39,7 +40,7 @@ export function offerPowerOff(
   actions: readonly RemedyAction[],
 ): readonly Refusal[] {
   // No command follows the text, because pasting a forced recovery could start a second cluster.
-  const text = `Only if ${name} is beyond repair, power it off and run ${quoteCommands(...actions)}.`;
+  const text = describePowerOff(name, quoteCommands(...actions));
   return refusals.map((each) => {
     if (each.remedy?.fallback?.[0]?.kind === 'power-off') return each;
     return { ...each, ...inlineCommands(addAlternative(noticeAsAdvice(each), adviseInWords(text, ...actions))) };

@@ -4,7 +4,7 @@ import { adopted, flat } from '../five-hosts.js';
 
 test.each([
   ['broken engine', 'Start Docker there (if n5 is beyond repair, power it off instead): '],
-  ['read-only disk', '/etc has turned read-only. If n5 is beyond repair, power it off and run this again.'],
+  ['read-only disk', '/etc has turned read-only. Only if n5 is beyond repair, power it off and run this again.'],
 ])('an agent with a %s is removed by following the advice', async (death, advice) => {
   const session = await adopted(death === 'read-only disk');
   session.state = die(session.state, 'n5', death);

@@ -142,7 +142,7 @@ test('before the adoption, the way on is to power the server off', async () => {
   onTestFinished(() => session.close());
   await declare(session);
   const refused = await session.run('apply --yes --force-unreachable', { exitCode: 1 });
-  expect(flat(refused)).toContain('If n3 is beyond repair, power it off and run this again.');
+  expect(flat(refused)).toContain('Only if n3 is beyond repair, power it off and run this again.');
   session.state = powerOff(session.state, 'n3');
   await session.run('apply --yes --force-unreachable');
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);

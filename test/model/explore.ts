@@ -269,7 +269,7 @@ function isJustified(state: State, { code, hosts, remedy }: Refusal): boolean {
 
 /**
  * An only member beside an evicted learner that kept its datastore. It looks the same if the promotion succeeded, and the
- * snapshot from before it was then restored, so the operator has to choose. incidents.test.ts follows that advice.
+ * snapshot from before it was then restored, so the operator has to choose. An incident follows that advice.
  */
 function isUndecidable(state: State, { code }: Refusal): boolean {
   const hasEvicted = Object.entries(state.machines).some(

@@ -1,0 +1,137 @@
+// Incidents with SQLite datastores, playbook runs and the second clusters that they can start.
+
+import * as events from '../events.js';
+import { reboot, start } from '../fleet.js';
+import { apply, CONTAINERS, cut, declare, on, playbook, revert, settle, swap, testIncidents } from './support.js';
+
+testIncidents({
+  'a server that came back as a SQLite cluster': ['SSSA', on('n2', events.straySqlite)],
+  'the promotion of an agent with an old state.db': ['SSSA', on('n4', events.leftoverSqlite), swap, apply],
+  'a replacement that is already running': [
+    'SSS-',
+    on('n3', events.powerOff),
+    declare({ n3: 'nobody', n4: 'server' }),
+    playbook,
+  ],
+  'an agent that came and went while another slept': [
+    'SSSA-',
+    on('n4', cut),
+    declare({ n5: 'agent' }),
+    playbook,
+    apply,
+    revert,
+  ],
+  'a playbook run on a reinstalled first server': ['SSSA', on('n1', events.wipe), playbook],
+  'a playbook run before an edit that is then reverted': ['SSSA', swap, playbook, revert, apply],
+  'a reinstalled server that became an agent': ['SSSA', on('n3', events.wipe), swap, apply, playbook],
+  'a dead agent of a SQLite cluster': ['SAA', on('n1', events.onSqlite), on('n3', events.powerOff)],
+  'a second SQLite cluster on an agent': ['SAA', on('n1', events.onSqlite), on('n2', events.straySqlite)],
+  'a second cluster next to a SQLite cluster that a playbook migrated': [
+    'SAA',
+    on('n1', events.onSqlite),
+    declare({ n2: 'server', n3: 'server' }),
+    on('n2', events.straySqlite),
+    playbook,
+  ],
+  'a second cluster on the only server that stays': [
+    'SSSA',
+    declare({ n2: 'nobody', n3: 'agent' }),
+    on('n1', events.straySqlite),
+  ],
+  'a second cluster on a new server, while another waits to join': [
+    'SAA-',
+    on('n3', events.straySqlite),
+    declare({ n2: 'server', n3: 'server' }),
+    declare({ n1: 'agent', n4: 'server' }),
+    on('n2', events.wipe),
+    (world) => on('n4', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+  ],
+  'a stopped SQLite cluster on a new server, while the real one is cut off': [
+    'SAA',
+    on('n1', events.onSqlite),
+    on('n1', cut),
+    on('n2', events.straySqlite),
+    on('n2', events.stop),
+    declare({ n1: 'agent', n2: 'server' }),
+  ],
+  'guards that reset.yml left on the first server': ['SSSA', on('n1', events.uninstall), playbook],
+  "another cluster's datastore on a server that has recorded this one, during an outage": [
+    'SSSA',
+    on('n2', cut),
+    on('n1', events.uninstall),
+    on('n1', events.leftoverSqlite),
+    playbook,
+    on('n1', (state, name) => start(state, name, 'server')),
+  ],
+  'a stopped SQLite server that is declared an agent, while its successor is dead': [
+    ['SAA', { sqlite: true }],
+    declare({ n1: 'agent', n2: 'server' }),
+    on('n2', events.powerOff),
+    on('n1', events.stop),
+  ],
+  'a crashing SQLite server that is declared an agent, while its successor is dead': [
+    ['SAA', { sqlite: true }],
+    declare({ n1: 'agent', n2: 'server' }),
+    on('n2', events.powerOff),
+    on('n1', (state, name) => events.crashLoop(state, name, 'server')),
+  ],
+  'a second cluster on a server whose member cannot be removed yet': [
+    'SSSSSA',
+    declare({ n1: 'agent', n6: 'server' }),
+    on('n2', events.straySqlite),
+    on('n1', events.uninstall),
+    apply,
+  ],
+  'an old state.db on a server without a container, during an outage': [
+    ['SSSA', CONTAINERS],
+    on('n1 n2', events.loseDatastore),
+    on('n2', events.composeDown),
+    on('n2', events.leftoverSqlite),
+  ],
+  'a crashing second cluster on a host that is then declared the only server': [
+    ['SAA', { sqlite: true }],
+    on('n2', events.straySqlite),
+    declare({ n1: 'agent', n2: 'server' }),
+    on('n2', (state, name) => events.crashLoop(state, name, 'server')),
+  ],
+  'agents that join a second cluster on a host that has left the inventory': [
+    'SSSA-',
+    declare({ n4: 'server', n5: 'server' }),
+    declare({ n1: 'agent', n2: 'agent' }),
+    declare({ n3: 'agent', n4: 'agent' }),
+    playbook,
+    declare({ n1: 'server', n5: 'nobody' }),
+  ],
+  'a crashing server with a state.db of its own, which is to join a SQLite cluster': [
+    ['SAA', { sqlite: true }],
+    on('n2', (state, name) => events.crashLoop(events.straySqlite(state, name), name, 'server')),
+    declare({ n2: 'server', n3: 'server' }),
+  ],
+  'a failing server with a stray state.db next to the stopped SQLite server': [
+    ['SAA-', { sqlite: true }],
+    on('n2', events.straySqlite),
+    on('n2', (state, name) => events.crashLoop(state, name, 'server')),
+    on('n1', events.stop),
+  ],
+  'an agent that needs a restart once the SQLite server is back': [
+    ['SAA-', { sqlite: true }],
+    on('n1', events.stop),
+    on('n2', (state, name) => reboot(events.leftoverSqlite(state, name), name)),
+    settle,
+    apply,
+  ],
+  'a new etcd cluster on the successor of a stopped SQLite server': [
+    ['SAA-', { sqlite: true }],
+    on('n3', events.wipe),
+    declare({ n1: 'agent', n3: 'server' }),
+    on('n1', events.stop),
+    playbook,
+  ],
+  'a former member with an old state.db, declared the only server while the others are away': [
+    'SSSA',
+    on('n2', events.loseDatastore),
+    on('n1 n3', cut),
+    declare({ n1: 'agent', n3: 'agent' }),
+    on('n2', events.leftoverSqlite),
+  ],
+});

@@ -1,0 +1,97 @@
+// Incidents with restarts, rollouts and upgrades.
+
+import { expect } from 'vitest';
+import * as events from '../events.js';
+import { withNode } from '../fleet.js';
+import { applyStep } from '../run.js';
+import {
+  apply,
+  CONTAINERS,
+  cut,
+  declare,
+  on,
+  playbook,
+  release,
+  replaceLost,
+  run,
+  runWith,
+  swap,
+  testIncidents,
+  UPGRADING,
+} from './support.js';
+
+testIncidents({
+  'an agent that begins to crash during a rollout of the servers': [
+    ['SSSA', { ...CONTAINERS, guarded: false }],
+    runWith({ kind: 'apply', rollout: true }, 'drain', (state) => events.crashLoop(state, 'n4', 'agent')),
+  ],
+  'a killed restart': ['SSSA', run({ kind: 'maintenance', mode: 'restart' }, 'await-ready')],
+  'a killed restart whose server dies': [
+    'SSSA',
+    run({ kind: 'maintenance', mode: 'restart' }, 'await-ready'),
+    on('n1', events.powerOff),
+  ],
+  'a killed restart, and then a rollout that is killed after its drain': [
+    ['SSSA', { ...CONTAINERS, guarded: false }],
+    run({ kind: 'maintenance', mode: 'restart', host: 'n3' }, 'drain'),
+    run({ kind: 'apply', rollout: true }, 'restart-service'),
+    run({ kind: 'maintenance', mode: 'restart', host: 'n3' }),
+    (world) => expect(world.story.slice(-2).join()).not.toMatch(/drain n3/),
+  ],
+  'a killed restart of every node, and a cordon on one whose turn has not come': [
+    ['SSSA', { ...CONTAINERS, guarded: false }],
+    run({ kind: 'maintenance', mode: 'restart' }, 'drain'),
+    (world) => {
+      world.state = withNode(world.state, 'n4', { cordoned: true });
+    },
+    async (world) =>
+      expect((await world.status()).problems).toContainEqual(
+        expect.objectContaining({ code: 'left-cordoned', hosts: ['n4'] }),
+      ),
+  ],
+  'a promotion after a playbook has left one server two minor releases behind': [
+    ['SSSA', UPGRADING],
+    release('v1.36.4+k3s1'),
+    on('n2', cut),
+    playbook,
+    declare({ n1: 'nobody', n4: 'server' }),
+  ],
+  'the promotion of a crashing agent that a killed upgrade has left cordoned on the old release': [
+    ['SSSA', UPGRADING],
+    release('v1.35.4+k3s1'),
+    run({ kind: 'apply' }, 20),
+    on('n4', (state, name) => events.crashLoop(state, name, 'agent')),
+    swap,
+  ],
+  'a playbook that upgrades a taken-out server during an unfinished upgrade': [
+    ['SSSA', UPGRADING],
+    release('v1.34.8+k3s1'),
+    run({ kind: 'apply' }, 'restart-service'),
+    on('n2', (state, name) => applyStep(state, { action: 'take-out', host: name })),
+    playbook,
+    run({ kind: 'maintenance', mode: 'upgrade' }),
+  ],
+  'a move away from the server that an agent with a crashing release joins through': [
+    ['SSSAA', UPGRADING],
+    (world) => {
+      world.state = { ...world.state, brokenRelease: 'v1.34.8+k3s1', breaksOnlyAgents: true };
+    },
+    release('v1.34.8+k3s1'),
+    apply,
+    on('n1', events.powerOff),
+    replaceLost('n1', 'n5'),
+    apply,
+    apply,
+  ],
+  'the lost datastore of a server on which a new release has crashed': [
+    ['SSSA-', { ...CONTAINERS, ...UPGRADING }],
+    (world) => {
+      world.state = { ...world.state, brokenRelease: 'v1.34.8+k3s1' };
+      return world.commit({ ...world.inventory, version: world.state.brokenRelease });
+    },
+    declare({ n1: 'agent', n4: 'server' }),
+    apply,
+    declare({ n1: 'server', n5: 'server' }),
+    on('n3', events.loseDatastore),
+  ],
+});

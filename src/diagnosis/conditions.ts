@@ -121,6 +121,8 @@ export type ClusterCondition = keyof typeof CLUSTER_DETECTORS;
 export interface HostRow {
   /** Narrows the condition to the cases that matter to the view. */
   readonly applies?: (facts: Facts, host: HostFacts) => boolean;
+  /** Replaces the condition's usual detector in this view. */
+  readonly detect?: HostDetector;
 }
 
 export interface ClusterRow {
@@ -166,7 +168,7 @@ export function detectFirstOnHost<Row extends HostRow>(
 ): (Finding & { readonly row: Row }) | null {
   for (const [condition, row] of rows) {
     if (row.applies?.(facts, host) === false) continue;
-    const found = HOST_DETECTORS[condition](facts, host);
+    const found = (row.detect ?? HOST_DETECTORS[condition])(facts, host);
     if (found !== null) return { ...found, fix: addDisruptionWarnings(facts, found.fix), row };
   }
   return null;

@@ -14,7 +14,7 @@ import { connectionFixOf, engineDown, unreachable } from '../host/access.js';
 
 interface WaitRow extends HostRow {
   /** Set if the condition's own fix is wrong during a change. `before` is the host as it was ahead of the step. */
-  readonly replaceFix?: (host: HostFacts, before: HostFacts, facts: Facts) => string;
+  readonly replaceFix?: (host: HostFacts, before: HostFacts) => string;
 }
 
 const describeLogCheck = (host: HostFacts): string => `Check its log with ${quoteCommands(readLog(host))}.`;
@@ -32,15 +32,10 @@ function describeReconnect(host: HostFacts, before: HostFacts): string {
   return `${cause} Restore the old address, or correct its ansible_host.`;
 }
 
-/** The engine worked a moment ago, so it is too early to advise giving the host up. */
-function describeEngineRepair(host: HostFacts, _before: HostFacts, facts: Facts): string {
-  const found = engineDown(facts, host);
-  return found === null ? '' : inlineCommands(found.fix).message;
-}
-
 const WAIT_CAUSES: PartialHostView<WaitRow> = {
   unreachable: { replaceFix: describeReconnect },
-  'engine-down': { replaceFix: describeEngineRepair },
+  // The engine worked a moment ago, so it is too early for the usual detector's advice to give the host up.
+  'engine-down': { detect: engineDown },
   'taken-down': {},
   'services-unknown': {},
   'wrong-machine': {},
@@ -62,7 +57,7 @@ export function explainTimeout(facts: Facts, before: Facts, names: readonly stri
   const causes = hosts.flatMap((host) => {
     const found = detectFirstOnHost(listRows(WAIT_CAUSES), facts, host);
     if (found === null) return [];
-    const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host, facts);
+    const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host);
     return fix === undefined ? inlineCommands(findingToAdvice(found)).message : `${found.cause} ${fix}`;
   });
   if (causes.length > 0) return causes.join(' ');

@@ -179,8 +179,10 @@ function removeFiles(kind: HostCommand['kind'], host: HostFacts, files: readonly
 /**
  * Moves the etcd of an unfinished migration aside, takes back the setting that began it, and starts k3s. If k3s has
  * finished the migration before it stops, `state.db` is gone and nothing is moved.
+ *
+ * Null if the server's Compose service is unknown. Its present container would begin the migration again.
  */
-export function returnToSqlite(host: HostFacts): readonly RemedyAction[] {
+export function returnToSqlite(host: HostFacts): readonly RemedyAction[] | null {
   const { name, current } = host;
   const move = `${enterDirectory(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
   const stop = stopServer(host);
@@ -189,18 +191,19 @@ export function returnToSqlite(host: HostFacts): readonly RemedyAction[] {
     kind: 'undo-migration',
     command: commands.join(' && '),
   });
-  const start = startService(host, 'server');
-  if (host.runsUnderSystemd) return [undo(stop.command, move, 'rm -f /etc/github-runner/join.env'), start];
+  if (host.runsUnderSystemd)
+    return [undo(stop.command, move, 'rm -f /etc/github-runner/join.env'), startService(host, 'server')];
+  const recreate = current?.recreateCommands?.server;
+  if (recreate === undefined) return null;
   const docker = shellWords(dockerCommand(host.host));
   const container = shellWords([host.service('server')?.name ?? '']);
   const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
   const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
   // Compose takes the last assignment of a variable, and only a new container gets it.
   const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
-  const command = current?.recreateCommands?.server;
   // The directory is in the SSH user's home, so for any other user the command fails before it has changed anything.
   const inProject = undo(enterDirectory(host.host.directory), stop.command, moveInVolume, setting);
-  return [inProject, command ? { kind: 'start', host: name, role: 'server', command } : start];
+  return [inProject, { kind: 'start', host: name, role: 'server', command: recreate }];
 }
 
 /** The actions that start these servers. A single apply starts all fenced servers, so it is listed once, at the end. */

@@ -11,8 +11,12 @@ export const MIGRATION_GUIDE = 'docs/recovery.md#if-the-migration-to-etcd-fails'
 export const unfinishedMigration: ClusterDetector = (facts) =>
   listMigratingServers(facts).map((host) => {
     const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
-    const fix = `k3s never resumes a migration, but state.db is intact: see ${manualLink(MIGRATION_GUIDE)}. To return to it, without what was written to etcd since, run:`;
-    return { ...finding(cause, fix, ...returnToSqlite(host), STATUS), hosts: [host.name] };
+    const actions = returnToSqlite(host);
+    const next = actions
+      ? 'To return to it, without what was written to etcd since, run:'
+      : "To return to it, first repair the server's service in the Compose project, and run:";
+    const fix = `k3s never resumes a migration, but state.db is intact: see ${manualLink(MIGRATION_GUIDE)}. ${next}`;
+    return { ...finding(cause, fix, ...(actions ?? []), STATUS), hosts: [host.name] };
   });
 
 /** k3s serves no API until it has copied the keys, so a first start that does not respond may still be copying. */

@@ -225,8 +225,10 @@ function adviseManualEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody
 }
 
 /**
- * Whether adding the host to `fleet_role_lost_hosts` is still to be done, and would work. Before adoption, no applied commit
- * has the hosts that an edit deletes, so only a voter can be declared lost, which `move` keeps in the inventory.
+ * Whether the operator can still give the host up by adding it to `fleet_role_lost_hosts`.
+ *
+ * A run finds a deleted host in the last applied commit. Before adoption there is no such commit, so the host has to
+ * stay in the inventory. The list then works only for a voter that is declared as an agent, as it is after a `move`.
  */
 function canDeclareLost({ isAdopted }: Facts, host: HostFacts): boolean {
   return (isAdopted || (host.member === 'voter' && host.desiredRole === 'agent')) && !host.isDeclaredLost;

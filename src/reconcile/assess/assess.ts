@@ -75,7 +75,9 @@ export async function assess(
   // 2. Add the hosts of the commits that the record names, and observe them. A snapshot's record names commits that
   //    the hosts have left behind.
   const history = members.recoveries.isRestoreUnfinished ? null : record;
-  //    With `force-unreachable`, a declared loss would also give up a server that is still on, and has no guards yet.
+  // A first apply takes every agent in `fleet_role_lost_hosts` for newly lost. With `force-unreachable`, it would then
+  // give up such a host even if it is still on. No host has guards yet, so that one could start as a server again. A
+  // forced run is therefore not treated as a first apply.
   const requested = withFirstApply(declared, isKnownUnadopted && !intent.forceUnreachable);
   const extended = history === null ? requested : await applyRecordedHistory(requested, history, options);
   const second = await updateObservation(first, declared, extended, options);

@@ -7,6 +7,7 @@
 // the member of n3 is silent.
 //
 // They are also asked about a host that answers but runs no member, because another machine may have its node name.
+// That applies to a declared server too: `rejoin` removes its member, and an observation does not depend on the command.
 
 import type { Host } from '../../fleet/fleet.js';
 import type { Hosts } from '../../hosts/hosts.js';

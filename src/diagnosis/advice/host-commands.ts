@@ -39,25 +39,19 @@ export function stopServer(host: HostFacts): HostCommand {
 }
 
 export function stopService(host: HostFacts, role: Role): HostCommand {
-  return onService('stop', host, role, (name) => ({
-    unit: ['systemctl', 'stop', name],
-    container: ['stop', name],
-  }));
+  return onService('stop', host, role, (name) => ({ unit: ['systemctl', 'stop', name], container: ['stop', name] }));
 }
 
-export function restartService(host: HostFacts, role: Role): HostCommand {
+export function restartService(host: HostFacts, role: Role, ...unitOptions: readonly string[]): HostCommand {
   return onService('restart', host, role, (name) => ({
-    unit: ['systemctl', 'restart', name],
+    unit: ['systemctl', 'restart', ...unitOptions, name],
     container: ['restart', name],
   }));
 }
 
 /** Servers with expired certificates reject each other, so no unit finishes starting until a majority has restarted. */
 export function restartWithoutWaiting(host: HostFacts, role: Role): HostCommand {
-  return onService('restart', host, role, (name) => ({
-    unit: ['systemctl', 'restart', '--no-block', name],
-    container: ['restart', name],
-  }));
+  return restartService(host, role, '--no-block');
 }
 
 /** With `restartsAgent`, the agent then registers under that name. */

@@ -10,7 +10,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
 import { wasServer } from '../../state/lost-hosts/deferred-work.js';
 import { namesOf } from '../../text/lists.js';
-import { powerOff, reconnect } from '../advice/manual-actions.js';
+import { declareRole, powerOff, reconnect } from '../advice/manual-actions.js';
 
 // How the operator gives up a machine that is down, so that the cluster continues without it. Only the operator knows
 // whether the machine will return. The remedy is therefore always to reconnect it, and giving it up is the fallback.
@@ -107,17 +107,13 @@ export function adviseOnLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice
   const isOnRecord = host.entry.before?.role === 'agent' && facts.state.desired.base?.lostHosts?.includes(host.name);
   if (successor !== undefined && canDeclareLost(facts, host) && !isOnRecord)
     return adviseMove(facts, host, successor.name);
-
-  const condition = `Only if ${host.name} is permanently lost`;
-  if (canDeclareLost(facts, host)) {
-    const role = host.desiredRole === 'nobody' ? 'nobody' : 'agent';
-    return {
-      text: `${condition}, ${describeDeclaringLost(facts, host)}, commit that and run ${quoteCommands(APPLY)}.`,
-      actions: [powerOff(host), { kind: 'declare', host: host.name, role, lost: true }, APPLY],
-    };
-  }
+  if (canDeclareLost(facts, host))
+    return adviseDeclaringLost(facts, host, host.desiredRole === 'nobody' ? 'nobody' : 'agent');
   const apply = chooseApplyCommand(host);
-  return { text: `${condition}, run ${apply.text}.`, actions: [powerOff(host), apply.action] };
+  return {
+    text: `Only if ${host.name} is permanently lost, run ${apply.text}.`,
+    actions: [powerOff(host), apply.action],
+  };
 }
 
 /**
@@ -205,22 +201,12 @@ function listLostInOneEdit(facts: Facts): readonly string[] {
  * such as "remove it from the inventory".
  */
 function adviseManualEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', roleEdit: string): GiveUpAdvice {
-  const condition = `Only if ${host.name} is permanently lost`;
-  const declareRole = { kind: 'declare', host: host.name, role } as const;
-
   // The usual way is to declare the host lost in the same commit that changes its role.
-  if (canDeclareLost(facts, host)) {
-    const edits = `${roleEdit}, ${describeDeclaringLost(facts, host)}`;
-    return {
-      text: `${condition}, ${edits}, commit that and run ${quoteCommands(APPLY)}.`,
-      actions: [powerOff(host), { ...declareRole, lost: true }, APPLY],
-    };
-  }
-
+  if (canDeclareLost(facts, host)) return adviseDeclaringLost(facts, host, role, `${roleEdit}, `);
   const apply = chooseApplyCommand(host);
   return {
-    text: `${condition}, ${roleEdit}, commit that and run ${apply.text}.`,
-    actions: [powerOff(host), declareRole, apply.action],
+    text: `Only if ${host.name} is permanently lost, ${roleEdit}, commit that and run ${apply.text}.`,
+    actions: [powerOff(host), declareRole(host, role), apply.action],
   };
 }
 
@@ -234,13 +220,21 @@ function canDeclareLost({ isAdopted }: Facts, host: HostFacts): boolean {
   return (isAdopted || (host.member === 'voter' && host.desiredRole === 'agent')) && !host.isDeclaredLost;
 }
 
-/**
- * An edit declares a host lost if the list has its name more often than before. A name that is still there from an
- * earlier outage therefore has to be listed a second time.
- */
-function describeDeclaringLost({ state }: Facts, { name }: HostFacts): string {
-  const isListedFromEarlier = state.desired.cluster.lostHosts?.includes(name);
-  return `add it to ${LOST_HOSTS}${isListedFromEarlier ? ' once more' : ''}`;
+/** `otherEdits` precedes the instruction to list the host, and ends with a comma and a space. */
+function adviseDeclaringLost(
+  { state }: Facts,
+  host: HostFacts,
+  role: 'agent' | 'nobody',
+  otherEdits = '',
+): GiveUpAdvice {
+  // An edit declares a host lost if the list has its name more often than before. A name that is still there from an
+  // earlier outage therefore has to be listed a second time.
+  const isListedFromEarlier = state.desired.cluster.lostHosts?.includes(host.name);
+  const edits = `${otherEdits}add it to ${LOST_HOSTS}${isListedFromEarlier ? ' once more' : ''}`;
+  return {
+    text: `Only if ${host.name} is permanently lost, ${edits}, commit that and run ${quoteCommands(APPLY)}.`,
+    actions: [powerOff(host), { kind: 'declare', host: host.name, role, lost: true }, APPLY],
+  };
 }
 
 /** The apply that gives up a host which is declared lost already, or which cannot be declared lost before adoption. */

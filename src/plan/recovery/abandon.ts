@@ -46,17 +46,12 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   return runFirstStage([...planUndo(facts, survivor, request, marker, marked.filter(isWritable)), ...ending], stuck);
 }
 
-/**
- * The survivor's reset can be undone only while it is reachable, so the operator has to reconnect it or power it off.
- */
+/** The survivor's reset can be undone only while it is reachable, so the operator has to reconnect it or power it off. */
 function checkSurvivorReachable(facts: Facts, survivor: HostFacts): readonly Refusal[] {
   if (survivor.current === null && facts.state.intent.forceUnreachable) return [];
   const hint = `The etcd reset on ${survivor.name} cannot be undone until fleet-role can change that host. If the machine is powered off, add ${optionValue('force-unreachable', true)}.`;
-  return addFallback(
-    appendText(checkAccess(facts, survivor), ` ${hint}`),
-    { kind: 'power-off', host: survivor.name },
-    { kind: 'recover', host: survivor.name, abandon: true, forceUnreachable: true },
-  );
+  const forced = { kind: 'recover', host: survivor.name, abandon: true, forceUnreachable: true } as const;
+  return addFallback(appendText(checkAccess(facts, survivor), ` ${hint}`), powerOff(survivor), forced);
 }
 
 /** Restores the earlier records, undoes the reset and lifts the fences on the `marked` hosts. */

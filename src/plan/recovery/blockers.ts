@@ -1,4 +1,5 @@
 import { stopServer } from '../../diagnosis/advice/host-commands.js';
+import { powerOff } from '../../diagnosis/advice/manual-actions.js';
 import { type Advice, advise, inlineCommands, withFallback } from '../../operations/advice.js';
 import type { RecoveryMarker } from '../../operations/host-files.js';
 import type { Refusal } from '../../operations/refusal.js';
@@ -50,9 +51,8 @@ export function adviseUnfinishedRecovery(facts: Facts, marker: RecoveryMarker): 
   const unfenced = facts.hosts.filter(
     (host) => host.current === null && host.name !== marker.host && !host.isMember && mayBeServer(host),
   );
-  const powerOff = unfenced.map(({ name }): RemedyAction => ({ kind: 'power-off', host: name }));
   const text = `${cause} To give it up, run ${quoteCommands(abandon)}. To continue it${unfenced.length > 0 ? ' with every unreachable server powered off' : ''}, run:`;
-  return withFallback(advise(text, ...powerOff, continueRecoveryCommand(facts, marker)), abandon);
+  return withFallback(advise(text, ...unfenced.map(powerOff), continueRecoveryCommand(facts, marker)), abandon);
 }
 
 export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {

@@ -1,3 +1,4 @@
+import { powerOff } from '../../diagnosis/advice/manual-actions.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { explainRenamedHost } from '../../diagnosis/node-names/conflicts.js';
 import { adviseUnlistedApi, adviseUnlistedMajority } from '../../diagnosis/outage/former-servers.js';
@@ -47,11 +48,11 @@ export const checkFencing: ResetCheck = (facts, survivor, request) => {
   // not cover it even if it cannot be inspected.
   const forcible = servers.filter((host) => host.current === null || (!isObserved(host) && !hasSignOfServer(host)));
   const toPowerOff = [...namesOf(forcible), ...listUnlistedMembers(facts, survivor, request)];
-  const forced = [...toPowerOff.map(powerOff), forcedRecovery(survivor, request)];
+  const forced = [...toPowerOff.map((name) => powerOff({ name })), forcedRecovery(survivor, request)];
   return servers.flatMap((host) =>
     forcible.includes(host)
       ? requireForce(facts, host, forced)
-      : checkCanBeFenced(facts, host, [powerOff(host.name), ...forced]),
+      : checkCanBeFenced(facts, host, [powerOff(host), ...forced]),
   );
 };
 
@@ -81,7 +82,7 @@ function checkCanBeFenced(facts: Facts, host: HostFacts, forced: readonly Remedy
 /** Deleting a lost server from the inventory does not remove its member, and fleet-role cannot fence such a server. */
 export const checkUnlistedMembers: ResetCheck = (facts, survivor, request) => {
   if (facts.state.intent.forceUnreachable) return [];
-  const refuse = (cause: string, actions: readonly RemedyAction[]): readonly Refusal[] => {
+  const refuse = (cause: string, ...actions: readonly RemedyAction[]): readonly Refusal[] => {
     const text = `${cause} Such servers cannot be fenced, and may still be running behind a network partition. Put them back in the inventory, or make sure that they are powered off and run:`;
     return refuseReset('unreachable', [survivor], text, ...actions, forcedRecovery(survivor, request));
   };
@@ -90,21 +91,17 @@ export const checkUnlistedMembers: ResetCheck = (facts, survivor, request) => {
   const isMemberListKnown = Boolean(inspectionOf(request, survivor)?.members?.length);
   if (!isMemberListKnown && request.snapshot === null && estimateMembership(facts).possible.length === 1) {
     const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
-    return refuse(cause, MANUAL.actions);
+    return refuse(cause, ...MANUAL.actions);
   }
   // A snapshot lists only the members of its time. A Compose host without a datastore has no running container to ask.
   const joinUrl = survivor.current?.joinUrl;
   const isUntested = request.snapshot !== null && request.evidence.routeToApi?.kind === 'unknown';
   if (isUntested && facts.joinUrls.namesNoHost(survivor) && joinUrl !== survivor.host.joinUrlFile) {
     const cause = `${survivor.name} joins ${joinUrl}, which is no host of the inventory, so this clone may lack some servers. Pull first.`;
-    return refuse(cause, MANUAL.actions);
+    return refuse(cause, ...MANUAL.actions);
   }
   const names = listUnlistedMembers(facts, survivor, request);
   if (names.length === 0) return [];
   const cause = `The datastore on ${survivor.name} lists ${names.join(', ')} in etcd, but the inventory does not.`;
-  return refuse(cause, names.map(powerOff));
+  return refuse(cause, ...names.map((name) => powerOff({ name })));
 };
-
-function powerOff(host: string): RemedyAction {
-  return { kind: 'power-off', host };
-}

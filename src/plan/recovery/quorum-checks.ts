@@ -57,13 +57,8 @@ function refuseWorkingCluster(
 }
 
 function rewindCommand({ state }: Facts, { name }: HostFacts, snapshot: string): FleetRoleCommand {
-  return {
-    kind: 'recover',
-    host: name,
-    snapshot,
-    forceUnreachable: state.intent.forceUnreachable,
-    allowRollback: true,
-  };
+  const { forceUnreachable } = state.intent;
+  return { kind: 'recover', host: name, snapshot, forceUnreachable, allowRollback: true };
 }
 
 /** For a refusal whose own advice keeps the data. Empty if no snapshot was given. */

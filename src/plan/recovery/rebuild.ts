@@ -143,7 +143,6 @@ function checkVoters(facts: Facts): readonly Refusal[] {
     .map((member) => members.hostOf(member) ?? member.name);
   const logs = facts.hosts.filter(({ name, current }) => hosts.includes(name) && current !== null).map(readLog);
   const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Before you run this again, check the k3s log there${logs.length > 0 ? ':' : '.'}`;
-  return hosts.length === 0
-    ? []
-    : [{ code: 'unhealthy-voter', hosts, ...inlineCommands(advise(message, ...logs)), retryable: true }];
+  if (hosts.length === 0) return [];
+  return [{ code: 'unhealthy-voter', hosts, ...inlineCommands(advise(message, ...logs)), retryable: true }];
 }

@@ -1,5 +1,5 @@
 import { removeRecoveryFiles } from '../../diagnosis/advice/host-commands.js';
-import { powerOff } from '../../diagnosis/advice/manual-actions.js';
+import { powerOff, reconnect } from '../../diagnosis/advice/manual-actions.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { obstacle } from '../../diagnosis/host/access.js';
 import { addAlternative } from '../../diagnosis/lost-hosts/beyond-repair.js';
@@ -38,7 +38,7 @@ function refuseFiles(facts: Facts, withFiles: readonly HostFacts[], newest: Reco
   const withDatastore = withFiles.find((host) => host.hasEtcdDatastore);
   if (unseenServers.length > 0 && withDatastore === undefined) {
     const message = `${cause} First bring back ${listOf(unseenServers)}, which may hold the recovered cluster. ${ifDrill.text}`;
-    const actions = [...unseenServers.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
+    const actions = [...unseenServers.map(reconnect), STATUS];
     return { ...refusal, message, remedy: { actions, fallback: ifDrill.actions } };
   }
 

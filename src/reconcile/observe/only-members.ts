@@ -11,7 +11,7 @@ import { valueOr } from '../../state/observed/known.js';
 import type { Observation } from '../../state/observed/observation.js';
 
 /** Inspects the database itself, with no snapshot and no expected cluster identity. */
-const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
+export const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
 
 /** Returns the hosts' observations. In an outage, it sets `isOnlyMember` on each stopped server that may be one. */
 export async function detectOnlyMembers(

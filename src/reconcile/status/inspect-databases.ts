@@ -3,11 +3,9 @@ import type { Facts } from '../../state/facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
 import { type Clients, hostLimit } from '../clients.js';
+import { DATABASE_QUERY } from '../observe/only-members.js';
 import { findRouteToUnlistedApi } from '../recovery/unlisted-api.js';
 import { findUnlistedMajority } from '../recovery/unlisted-majority.js';
-
-/** Inspects the database itself, with no snapshot and no expected cluster identity. */
-const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
 
 /**
  * In an outage, a status advises a server to recover from, and a recovery rejects a server with a corrupt database. So

@@ -115,8 +115,8 @@ const CLUSTER_DETECTORS = {
   'headscale-server': headscaleServer,
 } satisfies Record<string, ClusterDetector>;
 
-export type HostCondition = keyof typeof HOST_DETECTORS;
-export type ClusterCondition = keyof typeof CLUSTER_DETECTORS;
+type HostCondition = keyof typeof HOST_DETECTORS;
+type ClusterCondition = keyof typeof CLUSTER_DETECTORS;
 
 export interface HostRow {
   /** Narrows the condition to the cases that matter to the view. */

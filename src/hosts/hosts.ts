@@ -88,7 +88,7 @@ export interface K3sCommands {
   readonly dataDir: string;
 }
 
-export interface HostsOptions {
+interface HostsOptions {
   /** For `install-guards: always`: a Compose service whose entrypoint has no guards gets fleet-role's entrypoint. */
   readonly replaceEntrypoint?: boolean;
   /** Set for `status`. It changes nothing, so its checks may reuse what it has observed. See `Inspections`. */

@@ -44,7 +44,7 @@ export const IGNORABLE_CHECKS: readonly (CheckCode | RestartCheck)[] = [
   ...RESTART_CHECKS,
 ];
 
-export type CheckStatus = 'pass' | 'warning' | 'failure' | 'unknown';
+type CheckStatus = 'pass' | 'warning' | 'failure' | 'unknown';
 
 /** One finding of a check. A check that does not apply to a plan has no results. */
 export interface CheckResult extends Pick<Diagnostic<CheckCode>, 'code' | 'hosts' | 'fix'> {

@@ -39,7 +39,7 @@ function isSystemPath(path: string): boolean {
   return SYSTEM_PARENT.test(path) || SYSTEM_TREES.some((tree) => tree.test(path));
 }
 
-export interface ContainerChange {
+interface ContainerChange {
   readonly host: HostFacts;
   /** The role of the new container. */
   readonly role: Role;

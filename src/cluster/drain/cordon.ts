@@ -9,6 +9,7 @@ import type { TakenOut } from '../../state/observed/cluster.js';
 import { hasServerLabel } from '../../state/pods/node-changes.js';
 import type { Servers } from '../kubectl/failover.js';
 import { json, type Query, query, runQuery } from '../kubectl/query.js';
+import { selectNode } from '../kubectl/table.js';
 import { CLEAR_RESTART_ANNOTATIONS, CORDON, parseTakenOut, TAKEN_OUT } from '../nodes/annotations.js';
 import { FIELD_MANAGER, patchNode } from '../nodes/patch-node.js';
 import { DNS_PODS, endHandover } from '../pods/dns.js';
@@ -49,7 +50,7 @@ const FIELDS = {
 
 /** The result is empty if the Node does not exist. */
 export function nodeQuery(node: string): Query<NodeState> {
-  return query(['nodes', `--field-selector=metadata.name=${node}`], FIELDS, (cells): NodeState => {
+  return query(selectNode(node), FIELDS, (cells): NodeState => {
     const isAnnotated = cells.run !== '';
     const managers = json<readonly ManagedFields[]>(cells.managers, []);
     const isCordoned = cells.unschedulable === 'true';

@@ -44,7 +44,7 @@ export async function runQuery<T>(kubectl: Kubectl, request: Query<T>): Promise<
 }
 
 /** One call that stands for several queries. */
-export interface CombinedQuery<Kind extends string> extends KubectlCall {
+interface CombinedQuery<Kind extends string> extends KubectlCall {
   /** The result that the query for `kind` would have had by itself. */
   resultFor(kind: Kind, result: KubectlResult | undefined): KubectlResult | undefined;
 }

@@ -19,6 +19,11 @@ function range(subscript: string, fields: readonly string[]): string {
   return `{range .items[${subscript}]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`;
 }
 
+/** The arguments of `kubectl get` for one Node. Unlike with its plain name, a missing Node gives an empty list. */
+export function selectNode(node: string): readonly [resource: string, selector: string] {
+  return ['nodes', `--field-selector=metadata.name=${node}`];
+}
+
 /** The requested fields of one object. A missing field is "". */
 export type Row = ReadonlyMap<string, string>;
 

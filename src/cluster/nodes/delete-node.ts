@@ -2,7 +2,7 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { ETCD_LABEL } from '../../state/pods/node-changes.js';
 import type { Servers } from '../kubectl/failover.js';
 import { poll } from '../kubectl/poll.js';
-import { list } from '../kubectl/table.js';
+import { list, selectNode } from '../kubectl/table.js';
 import type { ClusterOptions } from '../options.js';
 import { deleteNodeMetadata } from './patch-node.js';
 
@@ -22,11 +22,7 @@ export async function deleteNode(servers: Servers, node: string, options: Cluste
 
   let finalizers: readonly string[] = [];
   const gone = await poll(options.stepTimeoutSeconds, options, async () => {
-    const rows = await list(
-      servers,
-      ['nodes', `--field-selector=metadata.name=${node}`],
-      ['.metadata.name', FINALIZERS],
-    );
+    const rows = await list(servers, selectNode(node), ['.metadata.name', FINALIZERS]);
     if (rows.kind === 'unknown') return failed(rows.why);
     if (rows.value.length === 0) return OK;
     finalizers = JSON.parse(rows.value[0]?.get(FINALIZERS) || '[]');

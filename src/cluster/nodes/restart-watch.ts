@@ -16,7 +16,7 @@ import type { ClusterStep } from '../options.js';
  * Shows that a kubelet is running. A Node's Ready condition may be left over from the previous k3s process, but a
  * renewal of its Lease can only come from the new one.
  */
-export class Heartbeat {
+class Heartbeat {
   readonly #renewals = new Set<string>();
 
   /** Whether the Lease has been renewed since it was first read. */

@@ -1,7 +1,7 @@
 import { failed, type StepResult } from '../../operations/step-result.js';
 import { formatTaint, includesTaint, parseTaint, type Taint } from '../../state/role-change/taints.js';
 import type { Servers } from '../kubectl/failover.js';
-import { list } from '../kubectl/table.js';
+import { list, selectNode } from '../kubectl/table.js';
 
 export const TAINTS = '.spec.taints';
 const VERSION = '.metadata.resourceVersion';
@@ -27,7 +27,7 @@ export async function syncTaints(
   { add, remove }: { readonly add: readonly string[]; readonly remove: readonly string[] },
 ): Promise<StepResult> {
   for (let attempt = 1; ; attempt += 1) {
-    const rows = await list(servers, ['nodes', `--field-selector=metadata.name=${node}`], [VERSION, TAINTS]);
+    const rows = await list(servers, selectNode(node), [VERSION, TAINTS]);
     if (rows.kind === 'unknown') return failed(`The taints of ${node} could not be read: ${rows.why}.`);
     const [row] = rows.value;
     const current = parseTaints(row?.get(TAINTS));

@@ -22,6 +22,7 @@ import type { Servers } from '../kubectl/failover.js';
 import type { KubectlResult } from '../kubectl/kubectl.js';
 import { poll } from '../kubectl/poll.js';
 import { combine, type Query, query, runQuery } from '../kubectl/query.js';
+import { selectNode } from '../kubectl/table.js';
 import { BASELINE, BEFORE_RESTART, CLEAR_RESTART_ANNOTATIONS, parseBaseline } from '../nodes/annotations.js';
 import { annotateNode } from '../nodes/patch-node.js';
 import type { ClusterStep, StepOptions } from '../options.js';
@@ -62,7 +63,7 @@ function baselineQuery(node: string): Query<Baseline | null> {
     before: `.metadata.annotations.${BEFORE_RESTART}`,
   };
   return query(
-    ['nodes', `--field-selector=metadata.name=${node}`],
+    selectNode(node),
     fields,
     ({ baseline, before }) => parseBaseline(baseline) ?? (before === '' ? null : {}),
   );

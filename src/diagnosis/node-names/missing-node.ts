@@ -67,7 +67,7 @@ export const nodeNameUnknown: HostDetector = (_facts, { name, host, isProvisione
  * Whether a server's outage explains why a running agent has no Node. A container or a `Type=exec` unit counts as
  * running while it waits for its server.
  */
-export function awaitsDownServer({ members, joinUrls }: Facts, { host, current, runningRole }: HostFacts): boolean {
+function awaitsDownServer({ members, joinUrls }: Facts, { host, current, runningRole }: HostFacts): boolean {
   if (current === null || runningRole !== 'agent' || host.role !== 'agent') return false;
   // Only an agent without a CA is known to have reached no cluster. Any other may be a node under another name.
   if (current.trustedCa !== undefined) return false;

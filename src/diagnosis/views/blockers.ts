@@ -29,7 +29,7 @@ import { findingToNotice } from '../finding.js';
  * - `files`: whether the host's datastore could be inspected.
  * - `datastore`: whether an etcd member still has its data.
  */
-export type HostConcern = 'access' | 'installation' | 'machine' | 'node' | 'files' | 'datastore';
+type HostConcern = 'access' | 'installation' | 'machine' | 'node' | 'files' | 'datastore';
 
 interface HostBlocker extends HostRow {
   readonly code: RefusalCode;

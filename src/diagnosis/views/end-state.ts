@@ -107,7 +107,7 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
 const HOST_ROWS = listRows(HOST_END_STATE);
 
 /** A condition that keeps a host from its end state. */
-export type UnmetEndState = Finding & { readonly row: EndStateRow };
+type UnmetEndState = Finding & { readonly row: EndStateRow };
 
 /** Null if the host is observed to work in its declared role, or to have left. */
 export function findUnmetEndState(facts: Facts, host: HostFacts): UnmetEndState | null {

@@ -28,9 +28,9 @@ import { findingToAdvice } from '../finding.js';
  * - `health`: k3s does not work in the declared role.
  * - `leftover`: k3s works, but something would go wrong later.
  */
-export type Stage = 'access' | 'health' | 'leftover';
+type Stage = 'access' | 'health' | 'leftover';
 
-export interface StatusRow extends Pick<Diagnostic<StatusCode | RefusalCode | NoteCode>, 'code'> {
+interface StatusRow extends Pick<Diagnostic<StatusCode | RefusalCode | NoteCode>, 'code'> {
   readonly severity: 'error' | 'warning';
 }
 
@@ -110,7 +110,7 @@ const HOST_PROBLEMS: HostView<HostStatusRow> = {
   'server-labels': null,
 };
 
-export type Diagnosis = StatusRow & Pick<Diagnostic, 'hosts'> & { readonly advice: Advice };
+type Diagnosis = StatusRow & Pick<Diagnostic, 'hosts'> & { readonly advice: Advice };
 
 /** Returns a function that gives a host's first problem among those of these stages, or null. */
 export function createHostProblemCheck(
@@ -140,7 +140,7 @@ export function adviseHostRepair(facts: Facts, host: HostFacts): Advice {
  * - `adoption`: a status decides between it and the advice to adopt the cluster.
  * - `always`: it stands by itself.
  */
-export type ClusterStage = 'outage' | 'adoption' | 'always';
+type ClusterStage = 'outage' | 'adoption' | 'always';
 
 const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: ClusterStage }> = {
   'unfinished-migration': { stage: 'outage', code: 'unfinished-migration', severity: 'error' },

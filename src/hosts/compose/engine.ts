@@ -31,7 +31,7 @@ const SET_CONTEXT = 'github_runner_cluster_docker_context';
 /** The PATH of a command that sshd runs on macOS. */
 const DEFAULT_PATH = ['/usr/bin', '/bin', '/usr/sbin', '/sbin'];
 
-export interface DockerProblem {
+interface DockerProblem {
   /** Without a full stop. It includes the fix, unless `engine` is set. */
   readonly why: string;
   readonly engine?: EngineFault;

@@ -70,7 +70,7 @@ export const ENV_NAMES = [
   'COMPOSE_PATH_SEPARATOR',
 ] as const;
 
-export type EnvName = (typeof ENV_NAMES)[number];
+type EnvName = (typeof ENV_NAMES)[number];
 
 export function isEnvName(name: string): name is EnvName {
   return ENV_NAMES.some((each) => each === name);

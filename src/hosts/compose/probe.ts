@@ -32,7 +32,7 @@ const CONTAINER_PROBE =
   remoteScript('hosts/compose/probe-container.sh', { DATA: CONTAINER_DATA_DIR, ROLE_MOUNT }) +
   DATASTORE_PROBE;
 
-export interface ContainerProbe {
+interface ContainerProbe {
   readonly container: Container;
   /** Whether to read its arguments. */
   readonly readsDefinition: boolean;

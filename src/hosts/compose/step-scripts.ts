@@ -60,7 +60,7 @@ export type ProjectStep = Exclude<
 
 type StepOf<A> = Extract<ProjectStep, { readonly action: A }>;
 
-export interface WorkContext {
+interface WorkContext {
   readonly host: Host;
   /** The state from which the step was planned. */
   readonly observed: ReachedHost;

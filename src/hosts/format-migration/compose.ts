@@ -43,7 +43,7 @@ export function readFormat1(lines: readonly string[]): Format1 {
 }
 
 /** The part of an inspected project that the upgrade depends on. */
-export interface Upgradable {
+interface Upgradable {
   readonly format1: Format1;
   readonly files: ReadonlyMap<string, string>;
   readonly dockerError: string | null;

@@ -31,7 +31,7 @@ export const RENEWED_CERTIFICATES: { readonly [R in Role]: readonly string[] } =
 /** Until k3s has run this long, its files may be those of an earlier run, which it is about to replace. */
 const RENEWAL_SECONDS = 30;
 
-export interface RunningNode {
+interface RunningNode {
   readonly role: Role;
   readonly dataDir: string;
   /** NaN if it is not known. */

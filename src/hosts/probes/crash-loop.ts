@@ -7,7 +7,7 @@ const STABLE_SECONDS = 60;
 
 type Stability = Pick<ServiceObservation, 'isCrashLooping' | 'isOnProbation'>;
 
-export interface RestartHistory {
+interface RestartHistory {
   readonly state: ServiceState;
   /** k3s has exited, and systemd or Docker is waiting to start it again. */
   readonly awaitsRestart: boolean;

@@ -31,11 +31,8 @@ export async function isOwnMachine(connection: Connection): Promise<Known<boolea
   });
   if (markers.length === 0) return unknown('/tmp is not writable where fleet-role runs');
   try {
-    const result = await connection.run(
-      remoteScript('hosts/probes/own-machine.sh'),
-      markers.join('\n'),
-      MARKER_SECONDS,
-    );
+    const script = remoteScript('hosts/probes/own-machine.sh');
+    const result = await connection.run(script, markers.join('\n'), MARKER_SECONDS);
     return result.kind === 'done' ? known(result.stdout.trim() !== '') : unknown(describeFailure(result));
   } finally {
     for (const path of markers) rmSync(path, { recursive: true, force: true });

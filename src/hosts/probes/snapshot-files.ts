@@ -36,9 +36,8 @@ function resolveSnapshotDir(dataDir: string, configured?: string | null): string
 
 /** The absolute path of an `etcd-snapshot-dir`; undefined for the default, the only one that k3s creates. */
 export function customSnapshotDir(dataDir: string, configured?: string | null): string | undefined {
-  return resolveSnapshotDir(dataDir, configured) === resolveSnapshotDir(dataDir)
-    ? undefined
-    : resolveSnapshotDir(dataDir, configured);
+  const directory = resolveSnapshotDir(dataDir, configured);
+  return directory === resolveSnapshotDir(dataDir) ? undefined : directory;
 }
 
 /** Reports a custom snapshot directory that is missing. fleet-role does not create it, because it may need a mount. */

@@ -9,7 +9,7 @@ const GITHUB_RELEASES = 'https://github.com/k3s-io/k3s/releases/download';
 /** The name of the binary for each architecture that k3s publishes. */
 const BINARIES = { amd64: 'k3s', arm64: 'k3s-arm64', arm: 'k3s-armhf' } as const;
 
-export type Architecture = keyof typeof BINARIES;
+type Architecture = keyof typeof BINARIES;
 
 /** Maps the output of `uname -m` as k3s's installer does. */
 export function parseArchitecture(machine: string): Architecture | null {
@@ -19,7 +19,7 @@ export function parseArchitecture(machine: string): Architecture | null {
 }
 
 /** The SHA-256 of a release's files for one architecture. */
-export interface Checksums {
+interface Checksums {
   readonly binary: string;
   readonly imageArchives: readonly string[];
 }

@@ -33,7 +33,7 @@ export interface EarlierAnswers {
   readonly keepsHealth: boolean;
 }
 
-export interface ServerQueryContext {
+interface ServerQueryContext {
   readonly desired: Desired;
   /** What the hosts have reported over SSH. */
   readonly hosts: Observation['hosts'];

@@ -97,7 +97,7 @@ function resolveMount(project: Project, role: Role, declaration: Definition['vol
 /**
  * Finds the innermost mount that contains `path`. Null if the path is on no lasting mount, and ends with its container.
  */
-export function locatePath(mounts: readonly Mount[], path: string): Place | null {
+function locatePath(mounts: readonly Mount[], path: string): Place | null {
   const [mount] = mounts
     .filter(({ target }) => isWithin(path, target))
     .toSorted((a, b) => b.target.length - a.target.length);

@@ -10,7 +10,7 @@ import type { K3sService } from '../config/settings-files.js';
 import type { Machine } from '../machine.js';
 
 /** Maps each address and name of the peer to this host's equivalent, or to null if it has none. */
-export type Counterparts = ReadonlyMap<string, string | null>;
+type Counterparts = ReadonlyMap<string, string | null>;
 
 interface InterfaceAddress {
   readonly device: string;

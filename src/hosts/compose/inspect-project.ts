@@ -9,7 +9,7 @@ import type { Unreachable } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import { INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
 import { confirmingTimeouts, describeFailure, HostError } from '../remote/command.js';
-import { firstLine } from '../remote/output.js';
+import { firstLine, valuesIn } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
@@ -93,9 +93,7 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
   const [configJson = '', configError = ''] = configOutput.split(/^project /m);
   const config = configJson.trim() === '' ? {} : JSON.parse(configJson);
   const lines = keyedLines.split('\n');
-  const valuesOf = (key: string): string[] =>
-    lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1).trim());
-
+  const valuesOf = (key: string): string[] => valuesIn(lines, key).map((value) => value.trim());
   const [missingDirectory] = valuesOf('missing');
   const containers = valuesOf('container').map((text) => readContainer(text, valuesOf('image')));
   const files = ROLE_FILES.flatMap((name): [string, string][] => valuesOf(name).map((text) => [name, text]));

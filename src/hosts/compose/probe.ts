@@ -13,7 +13,7 @@ import { quote } from '../../text/quoting.js';
 import { DATASTORE_PATHS, NODE_PASSWORD } from '../data-directory/paths.js';
 import { bundlesIn, firstExpiryIn } from '../probes/certificates.js';
 import { nodeFactsFunction, parseNodeFacts } from '../probes/node-facts.js';
-import { firstLine } from '../remote/output.js';
+import { firstLine, valuesIn } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
 import { CONTAINER_DATA_DIR, type Container, loadServiceScript, ROLE_MOUNT } from './project.js';
 
@@ -119,8 +119,7 @@ export function parseProbe(role: Role | 'volume', text: string): Probe {
   const prefix = new RegExp(`^${role} (?:definition )?`);
   const lines = text.split('\n').flatMap((line) => (prefix.test(line) ? line.replace(prefix, '') : []));
   const processes = lines.filter((line) => line.startsWith('runs '));
-  const valuesOf = (key: string): readonly string[] =>
-    lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
+  const valuesOf = (key: string): readonly string[] => valuesIn(lines, key).map((value) => value.trim());
   const facts = lines.join('\n');
   const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
   // Linux reports a start time in hundredths of a second since boot.
@@ -153,8 +152,7 @@ export function parseProbe(role: Role | 'volume', text: string): Probe {
 }
 
 function hasDatastorePath(lines: readonly string[], path: string): Known<boolean> {
-  const key = `copy ${path} `;
-  const copyOutput = lines.find((line) => line.startsWith(key))?.slice(key.length);
+  const [copyOutput] = valuesIn(lines, `copy ${path}`);
   if (copyOutput === undefined) {
     // The probe ran inside a container, and has listed the paths that exist.
     if (lines.includes('end')) return known(lines.includes(`there ${path}`));

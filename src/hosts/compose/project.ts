@@ -7,8 +7,7 @@ import type { EngineFault } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import type { Format1 } from '../format-migration/compose.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import type { ConnectedHost } from '../runtime.js';
-import type { Result } from '../ssh/connection.js';
+import type { Connection, Result } from '../ssh/connection.js';
 import type { EnvVariable } from './env.js';
 
 /** The mount point of the role directory in both services. */
@@ -156,8 +155,12 @@ ${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE='
 }
 
 /** Runs a script after `projectPreamble`. */
-export function runInProject({ connection, host }: ConnectedHost, script: string, seconds: number): Promise<Result> {
-  return connection.run(projectPreamble(host) + script, '', seconds);
+export function runInProject(
+  own: { host: Host; connection: Connection },
+  script: string,
+  seconds: number,
+): Promise<Result> {
+  return own.connection.run(projectPreamble(own.host) + script, '', seconds);
 }
 
 /** Defines the functions of image.sh, and reads the service's definition and image with them. */

@@ -1,9 +1,11 @@
 // Parses the lines `certificate PATH BASE64` of node-facts.sh. Hosts may have no openssl, so they send the certificates
 // as they are. docs/development/k3s-facts.md says why other certificates are left out.
 
-import { createHash, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import type { Role } from '../../fleet/fleet.js';
 import type { CaBundle, Certificate, ReachedHost } from '../../state/observed/host.js';
+import { valuesIn } from '../remote/output.js';
+import { sha256 } from '../sha256.js';
 
 /** These paths start at the data directory. */
 export const TRUSTED_CA = 'agent/server-ca.crt';
@@ -57,9 +59,7 @@ export function bundlesIn(facts: string): Pick<ReachedHost, 'trustedBundle' | 's
 
 function bundleIn(facts: string, path: string): CaBundle | undefined {
   const authorities = readFile(facts, path, ({ publicKey, validFrom }) => ({
-    key: createHash('sha256')
-      .update(publicKey.export({ type: 'spki', format: 'der' }))
-      .digest('hex'),
+    key: sha256(publicKey.export({ type: 'spki', format: 'der' })),
     issuedAt: Date.parse(validFrom),
   }));
   const [signer] = authorities;
@@ -68,10 +68,9 @@ function bundleIn(facts: string, path: string): CaBundle | undefined {
 
 /** Applies `read` to each certificate of one file. A damaged file counts as empty. */
 function readFile<T>(facts: string, path: string, read: (certificate: X509Certificate) => T): readonly T[] {
-  const prefix = `certificate ${path} `;
-  const lines = facts.split('\n').filter((line) => line.startsWith(prefix));
+  const encoded = valuesIn(facts.split('\n'), `certificate ${path}`);
   try {
-    return lines.map((line) => read(new X509Certificate(Buffer.from(line.slice(prefix.length), 'base64'))));
+    return encoded.map((each) => read(new X509Certificate(Buffer.from(each, 'base64'))));
   } catch {
     return [];
   }

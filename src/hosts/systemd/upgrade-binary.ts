@@ -12,6 +12,7 @@ import type { BinaryEvidence, BinaryObstacle } from '../../state/observed/prefli
 import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../probes/preflight.js';
 import { CommandError, describeFailure, HostError, run } from '../remote/command.js';
+import { fieldIn } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
 import type { StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
@@ -53,7 +54,7 @@ export async function inspectBinary(installation: Installation, request: StartRe
   const target = request.step.action === 'restart-service' ? request.step.version : undefined;
   const version = target === undefined ? '' : releaseOf(target);
   const output = await callFunction(installation, version, 'inspect', installation.dataDir);
-  const field = (key: string): string => new RegExp(`^${key} (.*)$`, 'm').exec(output)?.[1] ?? '';
+  const field = (key: string): string => fieldIn(output, key);
   const installed = installedVersion(field('installed'));
   const isInstalled = valueOr(installed, null) === version;
   const found = {

@@ -2,10 +2,14 @@ import { parseJoinUrl } from '../fleet/join-urls.js';
 import { type Known, known, unknown } from '../state/observed/known.js';
 import type { ClusterEvidence, UpgradePlan } from '../state/observed/preflight-evidence.js';
 import { type Kubectl, readApiUrl } from './kubectl/kubectl.js';
-import { list } from './kubectl/table.js';
+import { query, runQuery } from './kubectl/query.js';
 import { INTERNAL_IPS } from './nodes/node-table.js';
 
-const NAME = '.metadata.name';
+const ADDRESSES = query(
+  ['nodes'],
+  { name: '.metadata.name', ips: INTERNAL_IPS },
+  ({ name, ips }) => [name, ips.split(' ')[0] ?? ''] as const,
+);
 
 /** Reads what the preflight checks need from the API, apart from workloads and from `observed` addresses. */
 export async function probeCluster(kubectl: Kubectl, observed?: ReadonlyMap<string, string>): Promise<ClusterEvidence> {
@@ -18,10 +22,8 @@ export async function probeCluster(kubectl: Kubectl, observed?: ReadonlyMap<stri
 }
 
 async function readAddresses(kubectl: Kubectl): Promise<ClusterEvidence['addresses']> {
-  const nodes = await list(kubectl, ['nodes'], [NAME, INTERNAL_IPS]);
-  if (nodes.kind === 'unknown') return nodes;
-  const entries = nodes.value.map((row) => [row.get(NAME) ?? '', row.get(INTERNAL_IPS)?.split(' ')[0] ?? ''] as const);
-  return known(new Map(entries.filter(([, address]) => address !== '')));
+  const nodes = await runQuery(kubectl, ADDRESSES);
+  return nodes.kind === 'unknown' ? nodes : known(new Map(nodes.value.filter(([, address]) => address !== '')));
 }
 
 interface PlanObject {

@@ -165,3 +165,8 @@ export function create(object: object): KubectlCall {
   // With validation, kubectl would download the whole API schema first.
   return { args: ['create', '--filename=-', '--validate=false'], input: JSON.stringify(object) };
 }
+
+/** The arguments that apply a JSON merge patch, in which null deletes a field. */
+export function mergePatch(object: readonly string[], patch: object): readonly string[] {
+  return ['patch', ...object, '--type=merge', `--patch=${JSON.stringify(patch)}`];
+}

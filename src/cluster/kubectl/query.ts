@@ -38,8 +38,8 @@ export function query<Name extends string, T>(
   };
 }
 
-export async function runQuery<T>(kubectl: Kubectl, request: Query<T>): Promise<Known<readonly T[]>> {
-  const [result] = await kubectl.run([request]);
+export async function runQuery<T>(kubectl: Kubectl, request: Query<T>, seconds?: number): Promise<Known<readonly T[]>> {
+  const [result] = await kubectl.run([request], seconds);
   return request.parse(result);
 }
 

@@ -1,5 +1,5 @@
 import { type Known, known, unknown } from '../../state/observed/known.js';
-import type { Kubectl, KubectlResult } from './kubectl.js';
+import type { KubectlResult } from './kubectl.js';
 
 /**
  * The kubectl option that prints one tab-separated line per object. `fields` are JSONPath expressions without braces.
@@ -34,15 +34,4 @@ export function rowsIn(result: KubectlResult | undefined, fields: readonly strin
   const rows = lines.map((line) => line.split('\t'));
   if (rows.some((row) => row.length !== fields.length)) return unknown('the kubectl output has an unexpected format');
   return known(rows.map((row) => new Map(fields.map((field, index) => [field, row[index] ?? '']))));
-}
-
-/** Runs `kubectl get` with `args` and returns the given fields of each object. */
-export async function list(
-  kubectl: Kubectl,
-  args: readonly string[],
-  fields: readonly string[],
-  seconds?: number,
-): Promise<Known<readonly Row[]>> {
-  const [result] = await kubectl.run([{ args: ['get', ...args, table(fields)] }], seconds);
-  return rowsIn(result, fields);
 }

@@ -2,8 +2,8 @@
 
 import { type Known, known, unknown } from '../../state/observed/known.js';
 import type { Servers } from '../kubectl/failover.js';
-import { create, type KubectlCall } from '../kubectl/kubectl.js';
-import { list, type Row } from '../kubectl/table.js';
+import { create, type KubectlCall, mergePatch } from '../kubectl/kubectl.js';
+import { query, runQuery } from '../kubectl/query.js';
 
 /** Prevents two fleet-role runs from changing a cluster at the same time. */
 export const OWN_LEASE = 'fleet-role';
@@ -23,13 +23,13 @@ export const LEASE_SECONDS = 60;
 /** Shorter than the renewal interval, so that one hung server cannot make the lock expire. */
 const REQUEST_SECONDS = 12;
 
-const FIELDS = [
-  '.metadata.name',
-  '.metadata.resourceVersion',
-  '.spec.holderIdentity',
-  '.spec.leaseDurationSeconds',
-  '.spec.renewTime',
-] as const;
+const FIELDS = {
+  name: '.metadata.name',
+  version: '.metadata.resourceVersion',
+  holder: '.spec.holderIdentity',
+  seconds: '.spec.leaseDurationSeconds',
+  renewTime: '.spec.renewTime',
+};
 
 export interface Lease {
   readonly name: string;
@@ -48,23 +48,20 @@ export type LeaseVersion = Pick<Lease, 'name' | 'version'>;
 /** Reads fleet-role's Lease and, if the collection is installed, the collection's. A missing one counts as free. */
 export async function readLeases(servers: Servers, seconds = REQUEST_SECONDS): Promise<Known<readonly Lease[]>> {
   const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);
-  const namespaces = ['kube-system', COLLECTION_NAMESPACE].map((name) => `namespaces/${name}`);
-  const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'];
-  const rows = await list(servers, args, FIELDS, seconds);
+  const namespaces = ['namespaces/kube-system', `namespaces/${COLLECTION_NAMESPACE}`] as const;
+  const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'] as const;
+  const rows = await runQuery(servers, query(args, FIELDS, parseLease), seconds);
   if (rows.kind === 'unknown') return rows;
-  const find = (name: string): Row | undefined => rows.value.find((row) => row.get('.metadata.name') === name);
+  const find = (name: string): Lease | undefined => rows.value.find((row) => row.name === name);
   // A missing Lease prints nothing, so kube-system is listed as proof that the query itself worked.
   if (find('kube-system') === undefined) return unknown('the API did not return the kube-system namespace');
   const usesCollection = find(COLLECTION_LEASE) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
-  return known(
-    (usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE]).map((name) => ({
-      name,
-      version: find(name)?.get('.metadata.resourceVersion') ?? '',
-      holder: find(name)?.get('.spec.holderIdentity') ?? '',
-      seconds: Number(find(name)?.get('.spec.leaseDurationSeconds')) || LEASE_SECONDS,
-      renewTime: Date.parse(find(name)?.get('.spec.renewTime') ?? ''),
-    })),
-  );
+  const inUse = usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE];
+  return known(inUse.map((name) => find(name) ?? parseLease({ name })));
+}
+
+function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '' }): Lease {
+  return { name, version, holder, seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
 }
 
 const PRINT_VERSION = '--output=jsonpath={.metadata.resourceVersion}';
@@ -97,9 +94,8 @@ function writeCall({ name, version }: LeaseVersion, spec: object, nodes: string)
     const metadata = { name, namespace: 'kube-system', annotations: nodes === '' ? undefined : annotations };
     return create({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
   }
-  const patch = JSON.stringify({ metadata: { resourceVersion: version, annotations }, spec });
   const lease = ['leases.coordination.k8s.io', name, '--namespace=kube-system'];
-  return { args: ['patch', ...lease, '--type=merge', `--patch=${patch}`] };
+  return { args: mergePatch(lease, { metadata: { resourceVersion: version, annotations }, spec }) };
 }
 
 /** The spec of a Lease that `holder` has acquired or renewed at the time `now`. */

@@ -2,11 +2,12 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { ETCD_LABEL } from '../../state/pods/node-changes.js';
 import type { Servers } from '../kubectl/failover.js';
 import { poll } from '../kubectl/poll.js';
-import { list, selectNode } from '../kubectl/table.js';
+import { json, query, runQuery } from '../kubectl/query.js';
+import { selectNode } from '../kubectl/table.js';
 import type { ClusterOptions } from '../options.js';
 import { deleteNodeMetadata } from './patch-node.js';
 
-const FINALIZERS = '.metadata.finalizers';
+const FIELDS = { name: '.metadata.name', finalizers: '.metadata.finalizers' };
 
 /**
  * Deletes a Node, and waits until it is gone.
@@ -20,12 +21,13 @@ export async function deleteNode(servers: Servers, node: string, options: Cluste
   const deleted = await servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
   if (!deleted.ok) return deleted;
 
+  const request = query(selectNode(node), FIELDS, (cells) => json<readonly string[]>(cells.finalizers, []));
   let finalizers: readonly string[] = [];
   const gone = await poll(options.stepTimeoutSeconds, options, async () => {
-    const rows = await list(servers, selectNode(node), ['.metadata.name', FINALIZERS]);
+    const rows = await runQuery(servers, request);
     if (rows.kind === 'unknown') return failed(rows.why);
     if (rows.value.length === 0) return OK;
-    finalizers = JSON.parse(rows.value[0]?.get(FINALIZERS) || '[]');
+    finalizers = rows.value.flat();
     return failed(`The Node ${node} still exists`);
   });
   if (gone.ok || !gone.hasTimedOut) return gone;

@@ -1,14 +1,13 @@
 import { parseLabel } from '../../fleet/node-flags.js';
 import type { StepResult } from '../../operations/step-result.js';
 import type { Servers } from '../kubectl/failover.js';
+import { mergePatch } from '../kubectl/kubectl.js';
 
 /** The name under which Kubernetes records fleet-role's changes in an object's `managedFields`. */
 export const FIELD_MANAGER = 'fleet-role';
 
-/** Applies a JSON merge patch, in which null deletes a field. */
 export function patchNode(servers: Servers, node: string, patch: object, manager = FIELD_MANAGER): Promise<StepResult> {
-  const options = ['--type=merge', `--patch=${JSON.stringify(patch)}`, `--field-manager=${manager}`];
-  return servers.execute(['patch', 'node', node, ...options]);
+  return servers.execute([...mergePatch(['node', node], patch), `--field-manager=${manager}`]);
 }
 
 /** Sets annotations of a Node. The value null deletes one. */

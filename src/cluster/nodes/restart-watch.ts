@@ -9,7 +9,7 @@ import { valueOr } from '../../state/observed/known.js';
 import type { Clocks } from '../../system/running-time.js';
 import { HealthWatch } from '../etcd/voter-health.js';
 import type { Kubectl } from '../kubectl/kubectl.js';
-import { list } from '../kubectl/table.js';
+import { query, runQuery } from '../kubectl/query.js';
 import type { ClusterStep } from '../options.js';
 
 /**
@@ -25,13 +25,9 @@ class Heartbeat {
   }
 
   async read(kubectl: Kubectl, node: string): Promise<void> {
-    const lease = [
-      'leases.coordination.k8s.io',
-      '--namespace=kube-node-lease',
-      `--field-selector=metadata.name=${node}`,
-    ];
-    for (const row of valueOr(await list(kubectl, lease, ['.spec.renewTime']), []))
-      this.#renewals.add(row.get('.spec.renewTime') ?? '');
+    const options = ['--namespace=kube-node-lease', `--field-selector=metadata.name=${node}`];
+    const request = query(['leases.coordination.k8s.io', ...options], { time: '.spec.renewTime' }, ({ time }) => time);
+    for (const time of valueOr(await runQuery(kubectl, request), [])) this.#renewals.add(time);
   }
 }
 

@@ -1,10 +1,12 @@
 import { failed, type StepResult } from '../../operations/step-result.js';
 import { formatTaint, includesTaint, parseTaint, type Taint } from '../../state/role-change/taints.js';
 import type { Servers } from '../kubectl/failover.js';
-import { list, selectNode } from '../kubectl/table.js';
+import { mergePatch } from '../kubectl/kubectl.js';
+import { query, runQuery } from '../kubectl/query.js';
+import { selectNode } from '../kubectl/table.js';
 
 export const TAINTS = '.spec.taints';
-const VERSION = '.metadata.resourceVersion';
+const FIELDS = { version: '.metadata.resourceVersion', taints: TAINTS };
 const PATCH_ATTEMPTS = 5;
 
 /** Parses the `TAINTS` field, which kubectl prints as JSON. Returns null if it is malformed. */
@@ -26,19 +28,17 @@ export async function syncTaints(
   node: string,
   { add, remove }: { readonly add: readonly string[]; readonly remove: readonly string[] },
 ): Promise<StepResult> {
+  const request = query(selectNode(node), FIELDS, (cells) => cells);
   for (let attempt = 1; ; attempt += 1) {
-    const rows = await list(servers, selectNode(node), [VERSION, TAINTS]);
+    const rows = await runQuery(servers, request);
     if (rows.kind === 'unknown') return failed(`The taints of ${node} could not be read: ${rows.why}.`);
     const [row] = rows.value;
-    const current = parseTaints(row?.get(TAINTS));
+    const current = parseTaints(row?.taints);
     if (row === undefined || current === null)
       return failed(`The API did not return the Node ${node}. Run this again.`);
     const kept = current.filter((taint) => !includesTaint([...add, ...remove], formatTaint(taint)));
-    const patch = {
-      metadata: { resourceVersion: row.get(VERSION) },
-      spec: { taints: [...kept, ...add.map(parseTaint)] },
-    };
-    const result = await servers.execute(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
+    const patch = { metadata: { resourceVersion: row.version }, spec: { taints: [...kept, ...add.map(parseTaint)] } };
+    const result = await servers.execute(mergePatch(['node', node], patch));
     if (result.ok || attempt === PATCH_ATTEMPTS || !result.reason.includes('(Conflict)')) return result;
   }
 }

@@ -2,7 +2,7 @@ import { valueOr } from '../../state/observed/known.js';
 import { tolerates } from '../../state/pods/scheduling.js';
 import type { Pod } from '../../state/pods/workloads.js';
 import type { Servers } from '../kubectl/failover.js';
-import type { KubectlCall } from '../kubectl/kubectl.js';
+import { type KubectlCall, mergePatch } from '../kubectl/kubectl.js';
 import { query, runQuery } from '../kubectl/query.js';
 import { NAME_FIELDS, podQuery } from './workloads.js';
 
@@ -28,9 +28,7 @@ export async function admitPods(servers: Servers, node: string, pods: readonly P
   if (cordoned.kind === 'unknown' || cordoned.value.some((name) => name !== node)) return;
   const calls = pods.map(({ namespace, name, tolerations }): KubectlCall => {
     const patch = { spec: { tolerations: [...tolerations, { ...CORDON_TAINT, operator: 'Exists' }] } };
-    return {
-      args: ['patch', 'pod', name, `--namespace=${namespace}`, '--type=merge', `--patch=${JSON.stringify(patch)}`],
-    };
+    return { args: mergePatch(['pod', name, `--namespace=${namespace}`], patch) };
   });
   await servers.run(calls);
 }

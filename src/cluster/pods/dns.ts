@@ -14,6 +14,7 @@ import { DNS_SELECTOR, isDnsPod, isReleased, RELEASED_LABEL, readyDnsPods } from
 import { Placement } from '../../state/pods/scheduling.js';
 import { describeUnready, type Pod, type SchedulingNode } from '../../state/pods/workloads.js';
 import type { Servers } from '../kubectl/failover.js';
+import { mergePatch } from '../kubectl/kubectl.js';
 import { poll } from '../kubectl/poll.js';
 import type { ClusterOptions } from '../options.js';
 import { NODES, podQuery } from './workloads.js';
@@ -128,6 +129,5 @@ export async function endHandover(servers: Servers, listed: Known<readonly Pod[]
 const podArguments = ({ namespace, name }: Pod): readonly string[] => ['pod', name, `--namespace=${namespace}`];
 
 function relabel(servers: Servers, pod: Pod, labels: object): Promise<StepResult> {
-  const patch = JSON.stringify({ metadata: { labels } });
-  return servers.execute(['patch', ...podArguments(pod), '--type=merge', `--patch=${patch}`]);
+  return servers.execute(mergePatch(podArguments(pod), { metadata: { labels } }));
 }

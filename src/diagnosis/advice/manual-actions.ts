@@ -1,6 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { ManualAction } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { formatList } from '../../text/lists.js';
 
 // The actions of a remedy that the operator does by hand. They have no command, so the advice's text describes them.
 
@@ -13,9 +14,10 @@ export function powerOff({ name }: Pick<HostFacts, 'name'>): ManualAction {
   return { kind: 'power-off', host: name };
 }
 
-/** Advises giving up a machine that still answers SSH. `next` is what to run afterwards. */
-export function describePowerOff(name: string, next = 'this again'): string {
-  return `Only if ${name} is beyond repair, power it off and run ${next}.`;
+/** Advises giving up machines that still answer SSH. `then` says what the operator does next. */
+export function describePowerOff(names: readonly string[], then = 'run this again.'): string {
+  const [are, them] = names.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  return `Only if ${formatList(names)} ${are} beyond repair, power ${them} off and ${then}`;
 }
 
 /** Install k3s with the provisioning tool. */

@@ -53,7 +53,7 @@ export function orPowerOff(host: HostFacts, repair: Advice, next: RemedyAction):
   // A sentence that introduces commands has to come last, so the alternative goes inside it.
   const text = hasCommands(repair)
     ? `${repair.text.replace(/:$/, '')} (if ${host.name} is beyond repair, power it off instead):`
-    : `${repair.text} ${describePowerOff(host.name)}`;
+    : `${repair.text} ${describePowerOff([host.name])}`;
   return withFallback({ ...repair, text }, powerOff(host), next);
 }
 

@@ -6,8 +6,8 @@ import { estimateMembership, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
-import { formatList, listOf, namesOf } from '../../text/lists.js';
-import { powerOff } from '../advice/manual-actions.js';
+import { listOf, namesOf } from '../../text/lists.js';
+import { describePowerOff, powerOff } from '../advice/manual-actions.js';
 import { addAlternative } from '../lost-hosts/beyond-repair.js';
 import { listLastResort } from './lost-quorum.js';
 import { adviseRebuild, findSurvivor } from './recovery-source.js';
@@ -64,17 +64,11 @@ function adviseGivingUp(facts: Facts, evidence: StatusEvidence | undefined, brok
   const areKnownDown = broken.every((host) => isDownWithObstacle(host) || host.current?.engine !== undefined);
   const needsRebuild = areKnownDown && others.length < quorumOf(expected.length);
   if (!needsRebuild || survivor === undefined || broken.includes(survivor))
-    return advise(`${describePowerOff(broken)} and run:`, ...broken.map(powerOff), STATUS);
+    return advise(describePowerOff(namesOf(broken), 'run:'), ...broken.map(powerOff), STATUS);
   const lost = possible.filter((host) => host.current === null || broken.includes(host));
   const rebuild = adviseRebuild(facts, evidence);
   // The printed command lacks the flag, so that pasting it cannot start a second cluster.
-  const text =
-    `${describePowerOff(lost)} and add ${flagOf('force-unreachable')} ` +
-    `to rebuild the control plane ${rebuild.text}`;
+  const then = `add ${flagOf('force-unreachable')} to rebuild the control plane ${rebuild.text}`;
+  const text = describePowerOff(namesOf(lost), then);
   return { text, shown: rebuild.shown, remedy: { actions: listLastResort(lost, rebuild) } };
-}
-
-function describePowerOff(hosts: readonly HostFacts[]): string {
-  const [are, them] = hosts.length === 1 ? ['is', 'it'] : ['are', 'them'];
-  return `Only if ${formatList(namesOf(hosts))} ${are} beyond repair, power ${them} off`;
 }

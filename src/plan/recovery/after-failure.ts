@@ -25,7 +25,7 @@ export function adviseAfterFailure(facts: Facts, request: RecoveryRequest, { act
   // The marker is the first write to each server, so a failed disk shows here.
   const survivor = facts.host(facts.state.intent.host ?? '');
   if (action === 'mark-recovery' && survivor !== undefined && host !== survivor.name)
-    return [RETRY, describePowerOff(host, quoteCommands(forcedRecovery(survivor, request)))];
+    return [RETRY, describePowerOff([host], `run ${quoteCommands(forcedRecovery(survivor, request))}.`)];
   if (action !== 'reset-cluster') return null;
   // The check before a reset reads only a part of the datastore or snapshot, so the reset may have found damage
   // elsewhere. After a rewind is abandoned, the old cluster works again, and needs no other survivor.

@@ -40,7 +40,7 @@ export function offerPowerOff(
   actions: readonly RemedyAction[],
 ): readonly Refusal[] {
   // No command follows the text, because pasting a forced recovery could start a second cluster.
-  const text = describePowerOff(name, quoteCommands(...actions));
+  const text = describePowerOff([name], `run ${quoteCommands(...actions)}.`);
   return refusals.map((each) => {
     if (each.remedy?.fallback?.[0]?.kind === 'power-off') return each;
     return { ...each, ...inlineCommands(addAlternative(noticeAsAdvice(each), adviseInWords(text, ...actions))) };

@@ -60,7 +60,6 @@ export interface ClusterApi {
   ): Promise<StepResult>;
   /** Stores how ready a node's workloads are, for a restart without a drain. A drain does that itself. */
   recordBaseline(through: readonly Host[], node: string): Promise<StepResult>;
-  /** Whether the API can connect to a node's kubelet. */
   reachesKubelet(through: readonly Host[], node: string): Promise<boolean>;
   /** Aborted when another client takes or releases the lock. */
   readonly lockLoss: AbortSignal;

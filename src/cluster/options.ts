@@ -2,7 +2,6 @@ import type { ClusterAction, Step } from '../operations/step.js';
 import type { LastAppliedRecord } from '../state/observed/last-applied-record.js';
 import type { LockOptions } from './lock/cluster-lock.js';
 
-/** A step that is executed through the Kubernetes API. */
 export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }>;
 
 export interface ClusterOptions extends LockOptions {

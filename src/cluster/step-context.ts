@@ -2,7 +2,6 @@ import type { Kubectl } from './kubectl/kubectl.js';
 import type { Watch } from './nodes/restart-watch.js';
 import type { ClusterStep } from './options.js';
 
-/** What one step works with. */
 export interface StepContext {
   /** The servers that can take the step's requests, in order of preference. */
   readonly through: readonly Kubectl[];

@@ -148,7 +148,6 @@ export function detectInCluster(condition: ClusterCondition, facts: Facts): read
 /** Any of the four kinds of view above. */
 type View<Condition extends string, Row> = Readonly<Partial<Record<Condition, Row | null>>>;
 
-/** Conditions with their rows, in order of priority. */
 type OrderedRows<Condition, Row> = readonly (readonly [condition: Condition, row: Row])[];
 
 /** The conditions that a view reports, in the order of its keys. */

@@ -32,12 +32,10 @@ export function finding(cause: string, fix: string, ...actions: readonly RemedyA
 /** The fix for an API that has not answered. */
 export const RETRY_LATER = adviseInWords('Run this again in a minute.', { kind: 'wait' });
 
-/** The cause and the fix as one text. */
 export function findingToAdvice({ cause, fix }: Finding): Advice {
   return withCause(cause, fix);
 }
 
-/** Turns a finding into a refusal or a note with this code. */
 export function findingToNotice<Code>(
   code: Code,
   found: ClusterFinding,

@@ -38,7 +38,6 @@ export type CheckCode = keyof typeof CHECKS;
 
 export const CHECK_CODES = Object.keys(CHECKS) as readonly CheckCode[];
 
-/** The codes that `ignore-preflight` accepts. */
 export const IGNORABLE_CHECKS: readonly (CheckCode | RestartCheck)[] = [
   ...CHECK_CODES.filter((code) => CHECKS[code].level !== 'mandatory'),
   ...RESTART_CHECKS,
@@ -89,7 +88,6 @@ export function isBlocked({ results }: Preflight): boolean {
   return results.some(({ effect }) => effect === 'blocks');
 }
 
-/** Returns a function that creates the results of this check. */
 export function createResultBuilder(
   code: CheckCode,
 ): (status: CheckStatus, hosts: readonly string[], evidence: string, fix?: string) => CheckResult {

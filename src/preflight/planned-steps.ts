@@ -2,7 +2,6 @@ import { type Step, stopsIdleService } from '../operations/step.js';
 import { matchesAny, type StepSelector } from '../operations/step-properties.js';
 import type { HostFacts } from '../state/host-facts.js';
 
-/** The steps of a plan, indexed by host. */
 export class PlannedSteps {
   /** In the order in which they run. */
   readonly steps: readonly Step[];

@@ -18,18 +18,15 @@ import type { PlannedSteps } from './planned-steps.js';
 // The replacement of a failed server is no repair. Its member is removed only to let another host join, and that cannot
 // be undone. So a failed check of that host is never waived, and both hosts stay as they are while any check blocks.
 
-/** Whether a failed check that concerns this host is waived. */
 export function waivesChecks(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
   return isRepair(facts, plan, host) && !isPendingReplacement(facts, host);
 }
 
-/** Whether this host's steps may run although a check blocks the plan. */
 export function proceedsWhileBlocked(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
   if (isPendingReplacement(facts, host)) return isUnsafeToLeave(facts, plan, host);
   return isRepair(facts, plan, host) && listPendingReplacements(facts, host).length === 0;
 }
 
-/** Whether the plan's steps for this host are a repair. */
 function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
   const { intent } = facts.state;
   if (intent.maintenance !== undefined) return resumesNodeRestart(facts, plan, host);

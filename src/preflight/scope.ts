@@ -111,7 +111,6 @@ export class Scope extends PlannedSteps {
     return listNodeChanges(this.facts, this.steps);
   }
 
-  /** The Nodes whose pods the plan displaces. */
   get disruptedNodes(): readonly DisruptedNode[] {
     return listDisruptedNodes(this.facts, this, this.changing, this.servers);
   }
@@ -151,7 +150,6 @@ export class Scope extends PlannedSteps {
   }
 }
 
-/** The switches that the operator has set for this run. */
 function collectSwitches(intent: Intent): Switches {
   const switches: { -readonly [Name in keyof Switches]: Switches[Name] } = {};
   for (const name of ['rollout', 'rolloutAgents', 'forceUnreachable', 'allowRollback'] as const) {

@@ -9,7 +9,6 @@ import type { Scope } from './scope.js';
 
 // Checks of what a service will start with, which need not be what the node runs now.
 
-/** A start of k3s that the plan contains. */
 export interface Start {
   readonly host: HostFacts;
   readonly role: Role;

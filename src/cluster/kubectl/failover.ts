@@ -3,7 +3,6 @@ import { type Kubectl, type KubectlCall, type KubectlResult, UNKNOWN_TYPE } from
 
 const NO_SERVER = 'no server in the cluster is responding';
 
-/** kubectl with failover between the servers of one cluster. */
 export class Servers implements Kubectl {
   readonly host = 'any server';
   readonly #all: () => readonly Kubectl[];

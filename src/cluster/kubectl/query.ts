@@ -43,7 +43,6 @@ export async function runQuery<T>(kubectl: Kubectl, request: Query<T>, seconds?:
   return request.parse(result);
 }
 
-/** One call that stands for several queries. */
 interface CombinedQuery<Kind extends string> extends KubectlCall {
   /** The result that the query for `kind` would have had by itself. */
   resultFor(kind: Kind, result: KubectlResult | undefined): KubectlResult | undefined;

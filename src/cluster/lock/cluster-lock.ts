@@ -27,7 +27,6 @@ import {
   writeLeases,
 } from './leases.js';
 
-/** A lock on a cluster that this run holds. */
 export interface ClusterLock {
   /**
    * Confirms with the API that the lock is still held. The lock is lost for good after any failure but a timeout.
@@ -284,7 +283,6 @@ function toStepResult(result: Known<unknown>): StepResult {
   return result.kind === 'known' ? OK : failed(result.why);
 }
 
-/** Strips the UUID that fleet-role appends to its holder identity. */
 function withoutUuid(holder: string): string {
   return holder.replace(/ [0-9a-f-]{36}$/, '');
 }

@@ -42,7 +42,6 @@ export interface Lease {
   readonly renewTime: number;
 }
 
-/** What a write needs to know of a Lease. */
 export type LeaseVersion = Pick<Lease, 'name' | 'version'>;
 
 /** Reads fleet-role's Lease and, if the collection is installed, the collection's. A missing one counts as free. */

@@ -5,7 +5,6 @@ import { scryptSync } from 'node:crypto';
 import type { StepResult } from '../../operations/step-result.js';
 import type { Servers } from '../kubectl/failover.js';
 
-/** The Secret in kube-system that holds the hash of a node's password. */
 export function passwordSecretOf(node: string): string {
   return `${node}.node-password.k3s`;
 }

@@ -84,7 +84,6 @@ function findVpnSettings(settings: string): NodeObservation['vpn'] {
   return usesVpn ? { hasNodeIp: /"(?:--node-ip|-i)"/.test(settings) } : undefined;
 }
 
-/** These differ from machine to machine. */
 const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
 
 /**

@@ -226,7 +226,6 @@ async function observeDns(kubectl: Kubectl, pods: Known<readonly Pod[]>): Promis
 
 const OBSERVE_SECONDS = 90;
 
-/** Reads the evidence for the workload checks. */
 export async function observeWorkloads(kubectl: Kubectl, selector: string): Promise<Workloads> {
   const [all, selected] = [podQuery(), runnerQuery(selector)];
   const lists = combine({ Pod: all, Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });

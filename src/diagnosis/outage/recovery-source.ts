@@ -56,7 +56,6 @@ function adviseWithoutSurvivor(facts: Facts, evidence: StatusEvidence): Advice {
   return adviseCopyingSnapshot('one from your backups', restorable);
 }
 
-/** The host has k3s, and is known to have no tombstone. */
 function canRestoreSnapshot({ current, isProvisioned }: HostFacts): boolean {
   return isProvisioned && current !== null && !valueOr(current.tombstone, true);
 }

@@ -38,7 +38,6 @@ export interface DriftRating {
   readonly servers: readonly string[];
 }
 
-/** What the plan of a drift check has found. */
 interface Findings {
   readonly steps: readonly Step[];
   readonly refusals: readonly Refusal[];

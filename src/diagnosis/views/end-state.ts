@@ -23,7 +23,6 @@ import { findRootCause } from './status.js';
 const unhealthyCode = ({ member }: HostFacts): RefusalCode => (member === 'voter' ? 'unhealthy-voter' : 'not-ready');
 
 interface EndStateRow extends HostRow {
-  /** The code of the refusal, or a function that chooses it for the host. */
   readonly code: RefusalCode | typeof unhealthyCode;
   /** k3s may get past the condition by itself, so a run that has taken a step waits for that. */
   readonly mayClear?: true;
@@ -106,7 +105,6 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
 
 const HOST_ROWS = listRows(HOST_END_STATE);
 
-/** A condition that keeps a host from its end state. */
 type UnmetEndState = Finding & { readonly row: EndStateRow };
 
 /** Null if the host is observed to work in its declared role, or to have left. */
@@ -139,7 +137,6 @@ export function checkEndState(facts: Facts, hosts: readonly HostFacts[] = facts.
   return [...checkHostEndStates(facts, hosts), ...checkCluster(facts)];
 }
 
-/** The part of the check that concerns single hosts. */
 export function checkHostEndStates(facts: Facts, hosts: readonly HostFacts[]): readonly Refusal[] {
   return hosts.flatMap((host) => {
     const unmet = findUnmetEndState(facts, host);

@@ -93,7 +93,6 @@ export interface NodeSettings {
   /** Null keeps the current name. */
   readonly nodeName: string | null;
   readonly tlsSans: readonly string[];
-  /** The name of the agent's container. */
   readonly agentContainer: string;
   /** Makes a server migrate from SQLite to etcd at its next start. */
   readonly toEtcd?: true;

@@ -99,7 +99,6 @@ export interface Probe {
   readonly allowsServer: boolean;
   /** The entrypoint has guards, be they fleet-role's or the collection's. */
   readonly enforcesRole: boolean;
-  /** The entrypoint is fleet-role's. */
   readonly isOwnEntrypoint: boolean;
   /** The critical flags in the text of any other entrypoint with guards, as arguments. */
   readonly entrypointWords: readonly string[];

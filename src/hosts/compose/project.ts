@@ -10,15 +10,12 @@ import { RECOVERY_FILES } from '../recovery/files.js';
 import type { Connection, Result } from '../ssh/connection.js';
 import type { EnvVariable } from './env.js';
 
-/** The mount point of the role directory in both services. */
 export const ROLE_MOUNT = '/etc/github-runner';
 /** fleet-role's entrypoint, where `install-guards: always` puts it. */
 export const INSTALLED_ENTRYPOINT = `${ROLE_MOUNT}/node-entrypoint.sh`;
-/** The k3s data directory, as both containers see it. */
 export const CONTAINER_DATA_DIR = '/var/lib/rancher/k3s';
 /** On a fenced host, names the role that has the node's local-path volumes. */
 export const HOLDER_FILE = 'volumes';
-/** The state files in the role directory, fleet-role.d. */
 export const ROLE_FILES: readonly string[] = [
   'role',
   'join-url',
@@ -32,7 +29,6 @@ export const ROLE_FILES: readonly string[] = [
 
 export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
 
-/** A k3s container. */
 export interface Container {
   readonly id: string;
   readonly name: string;

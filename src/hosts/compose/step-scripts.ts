@@ -251,7 +251,6 @@ function runsK3s(context: WorkContext, role: Role): boolean {
   return container !== null && isUp(container) && observedService(context, role)?.state !== 'held';
 }
 
-/** Edits `.env` for `role`. */
 function configureScript({ host, project: { env }, peerEnv }: WorkContext, role: Role, settings: NodeSettings): string {
   return editEnvScript([...editsForRole(env, role, settings, peerEnv), ...editsForPeerAddress(env, role, host)]);
 }

@@ -18,7 +18,6 @@ import { type EnvEdit, type EnvVariable, isLiteral, variableIn } from './env.js'
 import { editEnvScript, separatorIn } from './files.js';
 import { currentContainer, type Project } from './project.js';
 
-/** The upgrade of one host's service. */
 export interface ImageUpgrade {
   readonly host: Host;
   readonly project: Project;

@@ -6,7 +6,6 @@ import { remoteScript } from '../remote/script.js';
 
 export const BACKUP_SECONDS = 900;
 
-/** A server's data directory, and the shell commands that control it. */
 export interface SqliteServer {
   readonly dataDir: string;
   /** Runs `sh` where the data directory can be reached. */

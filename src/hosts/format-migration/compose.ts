@@ -42,7 +42,6 @@ export function readFormat1(lines: readonly string[]): Format1 {
   };
 }
 
-/** The part of an inspected project that the upgrade depends on. */
 interface Upgradable {
   readonly format1: Format1;
   readonly files: ReadonlyMap<string, string>;

@@ -144,7 +144,6 @@ function isConnectionFailure(code: number | null): code is 255 | null {
   return code === null || code === 255;
 }
 
-/** Starts a command in the host's login shell. */
 type StartCommand = (command: string) => Process;
 
 /** A script cannot carry a large file, because some shells read their input one byte at a time. */

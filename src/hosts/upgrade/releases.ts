@@ -6,7 +6,6 @@ import type { DownloadOptions } from './download.js';
 
 const GITHUB_RELEASES = 'https://github.com/k3s-io/k3s/releases/download';
 
-/** The name of the binary for each architecture that k3s publishes. */
 const BINARIES = { amd64: 'k3s', arm64: 'k3s-arm64', arm: 'k3s-armhf' } as const;
 
 type Architecture = keyof typeof BINARIES;

@@ -80,7 +80,6 @@ function blocksJoins(host: HostFacts): boolean {
   return isUnhealthyAndLeaving || isUnhealthyBesideAgent || isUnwantedServer;
 }
 
-/** The host replaces a server, or is being replaced. */
 function classifyReplacement(facts: Facts, host: HostFacts): Priority | null {
   const wasDrainedByThisRun = host.did('drain', 'uncordon');
   if (host.needsJoin && host.runningRole === 'agent' && wasDrainedByThisRun) return 'drained-replacement';

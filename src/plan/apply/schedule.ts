@@ -143,7 +143,6 @@ function scheduleRepairs(facts: Facts, repairs: readonly PendingHost[]): NextSte
   return combinePlans(facts, selected);
 }
 
-/** Collects the steps and the refusals of the selected hosts. */
 function combinePlans(facts: Facts, selected: readonly PendingHost[]): NextSteps {
   const steps: Step[] = [];
   const refused: Refusal[] = [];

@@ -26,7 +26,6 @@ export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {
   });
 }
 
-/** The command that continues a recovery. */
 function continueRecoveryCommand({ hosts }: Facts, { host, snapshot }: RecoveryMarker): FleetRoleCommand {
   const forceUnreachable = hosts.some((each) => !isObserved(each) && mayBeServer(each));
   return { kind: 'recover', host, ...(snapshot !== null && { snapshot }), forceUnreachable };

@@ -9,7 +9,6 @@ import { isWritable } from './access.js';
 // says that a recovery is unfinished, and keeps other runs out. The record says that a reset has happened, and that any
 // datastore on this host is from after it.
 
-/** Gives the host this run's marker. */
 export function planMarker(host: HostFacts, recovery: RecoveryRecord, run: string): Step {
   // The recovery will overwrite the host's record of an earlier one. Abandoning it must bring that back, so the marker
   // keeps a copy.

@@ -55,7 +55,6 @@ export function offerAbandonment(facts: Facts, survivor: HostFacts, refusals: re
   return addFallback(appendText(refusals, advice), ...exit, STATUS);
 }
 
-/** The same `recover` command, with `force-unreachable`. */
 export function forcedRecovery({ name }: HostFacts, { snapshot, rewinds }: RecoveryRequest): FleetRoleCommand {
   const forced = { kind: 'recover', host: name, forceUnreachable: true } as const;
   if (snapshot === null) return forced;

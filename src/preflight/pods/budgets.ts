@@ -19,7 +19,6 @@ import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.j
 // For example, a Deployment has two replicas and `minAvailable: 2`. No replica can ever be evicted, so the check fails
 // before the node is cordoned. `budget.slack` is the number of pods that a budget lets be down at once, here zero.
 
-/** The pods whose eviction a budget blocks, by the kind of block. */
 interface BlockedPods {
   /** No wait would let these pods leave. */
   readonly permanently: { readonly pod: string; readonly cause: string }[];

@@ -17,7 +17,6 @@ import {
 /** A node that the plan disrupts, with its pods and the nodes that they could move to. Each pod check examines one. */
 export interface Disruption extends DisruptedNode {
   readonly workloads: Workloads;
-  /** The names of all Nodes that the plan deletes. */
   readonly removedNodes: readonly string[];
   /** The unfinished pods of the whole cluster. */
   readonly clusterPods: readonly Pod[];

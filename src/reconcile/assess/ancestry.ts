@@ -28,7 +28,6 @@ export async function findAncestry(
   return { relation: head === completed ? 'same' : 'forward' };
 }
 
-/** The head's position in git history relative to a commit. */
 async function relateHead(repository: Pick<Repository, 'isAncestor'>, head: string, commit: string): Promise<Relation> {
   if (commit === head) return 'same';
   const isBehind = await repository.isAncestor(head, commit);

@@ -138,7 +138,6 @@ async function listEarlierCommits(
   return [...ancestors, ...(pending?.removed ?? [])];
 }
 
-/** The one of `inputs` that is for the same cluster as `declared`, or else `declared` itself. */
 function selectSameCluster(declared: PlanInput, inputs: readonly PlanInput[]): PlanInput {
   return inputs.find(({ desired }) => desired.cluster.name === declared.desired.cluster.name) ?? declared;
 }

@@ -75,7 +75,6 @@ async function findProblem(facts: Facts, { host, url }: NewUrl, { hosts }: Clien
   );
 }
 
-/** The inventory variable that the URL's address comes from. */
 function describeAddressVariable(facts: Facts, { host: { host }, url }: NewUrl): string {
   const namesServer = facts.joinUrls.targetOf(url) !== undefined;
   const fallback = namesServer ? "that server's github_runner_cluster_node_address" : joinVariablesOf(host).address;

@@ -78,7 +78,6 @@ export async function assessWithDatastores(
   return { assessment, datastores };
 }
 
-/** The host is declared as a server, runs one, or has a datastore. */
 function mayBeServer({ role }: Host, observation: HostObservation): boolean {
   if (observation.kind !== 'reached' || observation.services.kind === 'unknown') return false;
   const isRunning = observation.services.value.server.state === 'running';

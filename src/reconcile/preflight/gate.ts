@@ -19,15 +19,12 @@ import type { Scope } from '../../preflight/scope.js';
 import { isPendingReplacement } from '../../state/lost-hosts/dead-voters.js';
 import { namesOf } from '../../text/lists.js';
 
-/** The functions that run the preflight checks. */
 interface Checks {
-  /** Runs every check. */
   readonly all: (scope: Scope) => Promise<Preflight>;
   /** Checks only the join tokens again, and keeps the other results of `earlier`. */
   readonly tokens: (scope: Scope, earlier: Preflight) => Promise<Preflight>;
 }
 
-/** The results of the checks, and the plan that they were run for. */
 interface CheckedPlan {
   readonly preflight: Preflight;
   /** The hosts that the plan drains, stops, starts or removes. */
@@ -50,7 +47,6 @@ export class PreflightGate {
     this.#checks = checks;
   }
 
-  /** The most recent results of the checks. */
   get latest(): Preflight {
     return this.#checked?.preflight ?? NOT_RUN;
   }

@@ -10,7 +10,6 @@ import type { HostFacts } from '../../state/host-facts.js';
 import type { HostProbes } from '../../state/observed/preflight-evidence.js';
 import { type Clients, hostLimit } from '../clients.js';
 
-/** A step that prepares or causes a start of k3s. */
 type StartStep = Step & { readonly action: 'prepare-service' | 'restart-service' | 'run-command' };
 
 /** Probes the servers and the hosts that the plan affects. Each also tests those of `routes` that begin at it. */

@@ -36,7 +36,6 @@ export interface RecoveryAssessment extends Assessment {
   readonly request: RecoveryRequest;
 }
 
-/** Turns an ordinary assessment into that of a recovery. */
 export async function assessRecovery(
   assessment: Assessment,
   options: RecoveryOptions,

@@ -34,7 +34,6 @@ export interface Place extends Mount {
 
 export type StoragePlaces = Readonly<Record<'from' | 'to', Place>>;
 
-/** The mounts before and after a change to `role`. */
 export function mountChange(project: Project, role: Role): MountChange {
   const old = otherRole(role);
   return {

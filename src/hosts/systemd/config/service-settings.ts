@@ -77,7 +77,6 @@ export function readCriticalFlags(service: K3sService): CriticalFlags | undefine
   return criticalFlagsOf(flags);
 }
 
-/** The socket of the containerd that runs the node's pods. */
 export function findContainerdSocket(services: readonly K3sService[]): string {
   const [endpoint] = services.flatMap((service) => valueOfFlag(service, 'container-runtime-endpoint') ?? []);
   return endpoint?.replace('unix://', '') ?? K3S_CONTAINERD;

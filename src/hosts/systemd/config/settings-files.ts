@@ -161,7 +161,6 @@ export function parseConfig(path: string, mode: string | null, text: string): Se
   return { ...file, head: text.slice(0, map.flow ? map.range?.[0] : keys[0]?.at), settings };
 }
 
-/** Parses a systemd environment file. */
 export function parseEnvironment(path: string, mode: string | null, text: string): SettingsFile {
   const settings = (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map((line): Setting => {
     const [, name = '', value = ''] = /^\s*(\w+)=(.*)$/s.exec(line.trimEnd()) ?? [];
@@ -194,7 +193,6 @@ function spaceBeforeFirstSetting({ kind, tail }: SettingsFile): string {
   return tail.startsWith(' \\\n') ? ' \\\n\t' : ' ';
 }
 
-/** Creates a setting in the syntax of `file`. */
 export function newSetting(file: SettingsFile, flag: string, value: string, neighbour?: Setting): Setting {
   const name = flag === 'server' ? 'K3S_URL' : `K3S_${flag.toUpperCase().replaceAll('-', '_')}`;
   const text = {
@@ -210,7 +208,6 @@ export function quoteEnvironmentValue(value: string): string {
   return /^[\w@%+=:,./-]*$/.test(value) ? value : `"${value.replace(/[\\"$`]/g, '\\$&')}"`;
 }
 
-/** Quotes a word for a unit's command line. */
 export function quoteUnitWord(value: string): string {
   return /^[\w@+=:,./-]+$/.test(value) ? value : `"${value.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&')}"`;
 }
@@ -220,7 +217,6 @@ export function appends({ text }: Setting): boolean {
   return /^[^:]*\+["']?\s*:/.test(text);
 }
 
-/** Rewrites a setting with other values. */
 export function withValues(setting: Setting, file: SettingsFile, values: readonly string[]): Setting {
   if (file.kind !== 'config') return newSetting(file, setting.flag, values.join(','), setting);
   const items = values.map((value) => `  - ${JSON.stringify(value)}\n`).join('');

@@ -130,7 +130,6 @@ export async function planPreparation(
   };
 }
 
-/** The service that the new configuration starts from. */
 interface BaseService {
   readonly service: K3sService;
   readonly source: 'own unit' | 'peer' | 'former server';

@@ -21,7 +21,6 @@ import type { Machine } from '../machine.js';
 import { withoutServerFlags } from './derive-config.js';
 import { replaceTlsSan } from './tls-sans.js';
 
-/** Whether a setting differs between the first server and the others. */
 const dependsOnPosition = ({ flag }: Setting): boolean => flag === 'server' || flag === 'cluster-init';
 const configOf = ({ files }: K3sService): SettingsFile => files.find(({ kind }) => kind === 'config') as SettingsFile;
 const commandOf = ({ files }: K3sService): SettingsFile => files.at(-1) as SettingsFile;

@@ -270,7 +270,9 @@ function observeNode(state: State, name: string): ReachedHost {
     clusterId: machine.written === null ? null : `cluster ${machine.written}`,
     ...(machine.wasOnSqlite && { wasOnSqlite: true }),
     ...(machine.unmigrated && machine.data && { hasUnmigratedSqlite: true }),
-    ...(machine.unmigrated && !machine.systemd && { recreateCommands: { server: 'docker compose up' } }),
+    ...(machine.unmigrated &&
+      !machine.systemd &&
+      !machine.lacksProject && { recreateCommands: { server: 'docker compose up' } }),
     recovery:
       (machine.marker ?? machine.record ?? undefined) &&
       known({ marker: machine.marker ?? null, record: machine.record ?? null }),

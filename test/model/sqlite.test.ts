@@ -70,6 +70,14 @@ test.for([true, false])(
   },
 );
 
+test('without its Compose service, the old container is not started again', async () => {
+  const world = await growing(MIGRATION_FAULTS[0], false);
+  await world.run(APPLY);
+  world.state = withMachine(world.state, 'n1', { lacksProject: true });
+  const problem = (await errorsOf(world)).find(({ code }) => code === 'unfinished-migration');
+  expect(problem.remedy.actions).toEqual([{ kind: 'status' }]);
+});
+
 test('a migration that ends in any other crash loop links the way back', async () => {
   const world = await growing();
   const { plan } = await world.run(APPLY, {

@@ -130,7 +130,6 @@ const PRIVATE = [
     'fe80::/10',
     '::1/128',
 ];
-const NO_MESH = { isHeadscale: false, loginServer: null, domain: null };
 function readMesh({ inventory, fleet }) {
     const textOf = (short) => {
         const found = inventory.resolve(fleet.clusters[0]?.servers[0] ?? '', _fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + short);
@@ -142,7 +141,7 @@ function readMesh({ inventory, fleet }) {
         domain: textOf('tailnet_domain')?.replace(/^\.+/, '') || null,
     };
 }
-function suggestNetwork(addresses, mesh = NO_MESH) {
+function suggestNetwork(addresses, mesh) {
     const domains = ['ts.net', ...(mesh.domain === null ? [] : [mesh.domain])];
     const isOnMesh = (address) => domains.some((each) => address.endsWith(`.${each}`)) || isWithin(TAILNET, address);
     if (addresses.some(isOnMesh))

@@ -496,10 +496,9 @@ function listSections(lines) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   D4: () => (/* binding */ withFile),
-/* harmony export */   Yg: () => (/* binding */ ignoredVariables),
-/* harmony export */   mB: () => (/* binding */ requireTracked),
-/* harmony export */   sr: () => (/* binding */ withIgnoredConfigs)
+/* harmony export */   M3: () => (/* binding */ readIgnoredFiles),
+/* harmony export */   QU: () => (/* binding */ withEdits),
+/* harmony export */   Yg: () => (/* binding */ ignoredVariables)
 /* harmony export */ });
 /* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
 /* harmony import */ var _inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15360);
@@ -513,33 +512,38 @@ function listSections(lines) {
 
 
 
-function withFile(files, path, text) {
-    const bytes = Buffer.from(text);
-    const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` };
+function withEdits(files, edits) {
+    const edited = new Map(edits.map(({ path, after }) => [path, Buffer.from(after)]));
+    const entries = new Map(files.entries);
+    for (const [path, bytes] of edited) {
+        const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` };
+        entries.set(path, entry);
+    }
     return {
         commit: files.commit,
-        entries: new Map(files.entries).set(path, entry),
+        entries,
         async read(paths) {
-            const contents = new Map(await files.read(paths.filter((each) => each !== path)));
-            return paths.includes(path) ? contents.set(path, bytes) : contents;
+            const unedited = await files.read(paths.filter((path) => !edited.has(path)));
+            return new Map([...unedited, ...[...edited].filter(([path]) => paths.includes(path))]);
         },
     };
 }
 function entriesOf(paths) {
     return new Map(paths.map((path) => [path, { type: 'file', size: 0 }]));
 }
-function withIgnoredConfigs(checkout, files, ignored) {
-    return (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .configPaths */ .hg)(entriesOf(ignored)).reduce((all, path) => withFile(all, path, checkout.read(path) ?? ''), files);
-}
 function ignoredVariables({ entries }, source, playbookDir, ignored) {
     const applying = (0,_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_3__/* .filesToRead */ .lG)(new Map([...entriesOf(ignored), ...entries]), [source], playbookDir);
     const isHiddenOrBackup = (path) => /\/\.[^/]*$|~$/.test(path);
     return ignored.filter((path) => applying.includes(path) && !entries.has(path) && !isHiddenOrBackup(path));
 }
-async function requireTracked(checkout, files, named, ignored) {
+async function readIgnoredFiles(checkout, visible, named) {
+    const patterns = ['**/ansible.cfg', '**/group_vars/**', '**/host_vars/**'].map((each) => `:(glob)${each}`);
+    const ignored = checkout.listPaths('ls-files', '--others', '--ignored', '--exclude-standard', '--', ...patterns);
+    const configs = (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .configPaths */ .hg)(entriesOf(ignored)).map((path) => ({ path, after: checkout.read(path) ?? '' }));
+    const files = withEdits(visible, configs);
     const path = await findIgnoredInventory(checkout, files, named);
     if (path === undefined)
-        return;
+        return { files, ignored };
     const source = { path, files: [checkout.stat(path)?.isDirectory() ? `${path}/hosts` : path] };
     const paths = [path, ...ignoredVariables(files, source, null, ignored)];
     const withoutSecrets = paths.filter((each) => (0,_unpublished_js__WEBPACK_IMPORTED_MODULE_4__/* .plainSecretWarnings */ .ST)(checkout, [each]).length === 0);
@@ -579,19 +583,20 @@ async function findIgnoredInventory(checkout, files, named) {
 /* harmony export */   F: () => (/* binding */ findPlainSecrets),
 /* harmony export */   o: () => (/* binding */ withoutPlainSecrets)
 /* harmony export */ });
+/* harmony import */ var _text_patterns_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(41992);
 /* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
 
-const anyOf = (flags, ...patterns) => new RegExp(patterns.map(({ source }) => source).join('|'), flags);
-const PUBLISHABLE = anyOf('gm', /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/);
-const SECRET_FORMAT = anyOf('', /\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/);
+
+const PUBLISHABLE = (0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/);
+const SECRET_FORMAT = (0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/);
 const NAME = /(?<![\w-])(?:([\w-]+)["']?[ \t]*[:=]|(--[\w-]+) (?!-))[ \t]*/g;
 const FURTHER_NAME = /(?:passwords|tokens|_pat|psk)$/i;
 const DESCRIBING_NAME = /(?:_ttl|length|_name|timeout|lifetime|pull_?secret|existing_?secret|pub(?:lic)?_?key)$/i;
-const HARMLESS_VALUE = anyOf('i', /^(?:["']{2})?(?:\s*# |[\s,}]*$)/, /^["']?\$?\{[{%](?!.*\bdefault\(["']\w)/, /^["']?~?\/\w*[./]/, /^(?:true|false|yes|no|null|write)\s*$/);
+const HARMLESS_VALUE = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/^(?:["']{2})?(?:\s*# |[\s,}]*$)/, /^["']?\$?\{[{%](?!.*\bdefault\(["']\w)/, /^["']?~?\/\w*[./]/, /^(?:true|false|yes|no|null|write)\s*$/), 'i');
 const PROSE = /^\s*[#;] *\w+ .*: \w+ \w+/;
 function findPlainSecrets(text) {
     let open = null;
-    const lines = text.replace(PUBLISHABLE, (match) => match.replace(/[^\n]/g, '')).split('\n');
+    const lines = text.replace(new RegExp(PUBLISHABLE, 'gm'), (match) => match.replace(/[^\n]/g, '')).split('\n');
     return lines.map((line) => {
         const indent = line.search(/\S/);
         if (indent < 0)
@@ -610,7 +615,7 @@ function findPlainSecrets(text) {
             else if (!HARMLESS_VALUE.test(value))
                 return name;
         }
-        return SECRET_FORMAT.test(line) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
+        return line.match(SECRET_FORMAT) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
     });
 }
 function looksRandom(word) {
@@ -630,6 +635,7 @@ function withoutPlainSecrets(lines, own) {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  es: () => (/* binding */ clusterOf),
   r3: () => (/* binding */ readCommitted),
   Wh: () => (/* binding */ readProject),
   dA: () => (/* binding */ topologyOf),
@@ -637,6 +643,8 @@ __webpack_require__.d(__webpack_exports__, {
   a9: () => (/* binding */ withoutHosts)
 });
 
+// EXTERNAL MODULE: ./lib/fleet/inventory-search/candidates.js + 1 modules
+var candidates = __webpack_require__(22216);
 // EXTERNAL MODULE: ./lib/fleet/read-fleet.js
 var read_fleet = __webpack_require__(72287);
 // EXTERNAL MODULE: ./lib/inventory/paths.js
@@ -686,10 +694,9 @@ function settingsOf(reading) {
 
 
 
+
 async function readProject(checkout, visible, inputs, audience = 'others') {
-    const ignored = checkout.ignoredAnsibleFiles();
-    const files = (0,ignored_files/* withIgnoredConfigs */.sr)(checkout, visible, ignored);
-    await (0,ignored_files/* requireTracked */.mB)(checkout, files, inputs.inventory, ignored);
+    const { files, ignored } = await (0,ignored_files/* readIgnoredFiles */.M3)(checkout, visible, inputs.inventory);
     const { reading, usedSops } = await readAndWatchSops(files, inputs);
     const { fleet } = reading;
     const { inventory, source: named } = requireValid(reading, files, audience);
@@ -699,7 +706,6 @@ async function readProject(checkout, visible, inputs, audience = 'others') {
     const withoutSops = usedSops ? await (0,read_fleet/* readFleet */.p)(files, { ...inputs, sops: undefined }, null) : reading;
     const hasOtherTopology = (other) => topologyOf(other.fleet) !== topologyOf(fleet);
     const ignoredConfigs = merged === undefined ? [] : (0,search_rounds/* configPaths */.hg)(files.entries).filter((each) => ignored.includes(each));
-    const playbookDir = inputs.playbookDir == null ? null : (0,paths/* normalizePath */.Fd)(inputs.playbookDir);
     return {
         checkout,
         files,
@@ -709,7 +715,7 @@ async function readProject(checkout, visible, inputs, audience = 'others') {
         fleet,
         needsVault: hasOtherTopology(withoutVault),
         sops: sopsUse(reading, withoutSops, hasOtherTopology(withoutSops)),
-        ignored: [...ignoredConfigs, ...(0,ignored_files/* ignoredVariables */.Yg)(files, source, playbookDir, ignored)],
+        ignored: [...ignoredConfigs, ...(0,ignored_files/* ignoredVariables */.Yg)(files, source, (0,candidates/* playbookDirOf */.GK)(inputs), ignored)],
     };
 }
 async function readAndWatchSops(files, inputs) {
@@ -742,6 +748,9 @@ async function findMergedSource(files, inputs, first) {
         return undefined;
     return configured.find((each) => each.path === first.path && each.files.length > first.files.length);
 }
+function clusterOf({ fleet }, host) {
+    return fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
+}
 function withoutGroupOptions(inputs) {
     return { ...inputs, serverGroups: [], agentGroups: [], layout: 'auto' };
 }
@@ -749,9 +758,11 @@ async function readCommitted({ files, inputs }, repository) {
     return (0,read_fleet/* readFleet */.p)(await repository.files(files.commit), { ...withoutGroupOptions(inputs), clusterGroups: [] }, null);
 }
 function withoutHosts(project, names) {
+    if (names.length === 0)
+        return project;
     const clusters = project.fleet.clusters.map((cluster) => ({
         ...cluster,
-        ...(names.length > 0 && { discoverySummary: '' }),
+        discoverySummary: '',
         hosts: cluster.hosts.filter(({ name }) => !names.includes(name)),
     }));
     return { ...project, fleet: { ...project.fleet, clusters } };
@@ -797,8 +808,8 @@ function listUnpushed(checkout) {
     const commits = checkout.git('rev-list', '--reverse', ...UNPUSHED)?.match(/\w+/g) ?? [];
     return commits.flatMap((commit) => {
         const message = checkout.git('log', '-1', '--no-show-signature', '--format=%B', commit) ?? '';
-        const paths = checkout.git('diff-tree', '-r', '-c', '--root', '--no-commit-id', '--name-only', '-z', commit);
-        const files = (paths?.match(/[^\0]+/g) ?? []).map((path) => ({
+        const paths = checkout.listPaths('diff-tree', '-r', '-c', '--root', '--no-commit-id', '--name-only', commit);
+        const files = paths.map((path) => ({
             path,
             commit,
             before: checkout.readAt(`${commit}^`, path),
@@ -942,21 +953,19 @@ function withWorkTree(repository, files) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   WU: () => (/* binding */ show),
-/* harmony export */   cv: () => (/* binding */ say),
-/* harmony export */   yy: () => (/* binding */ print)
+/* harmony export */   W: () => (/* binding */ show),
+/* harmony export */   c: () => (/* binding */ say)
 /* harmony export */ });
-/* harmony import */ var _output_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(4263);
+/* harmony import */ var _report_block_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67015);
+/* harmony import */ var _output_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(4263);
 
-function print(text) {
-    process.stdout.write(`${text}\n\n`);
-}
+
 function show(blocks) {
     if (blocks.length > 0)
-        print((0,_output_js__WEBPACK_IMPORTED_MODULE_0__/* .render */ .XX)(blocks));
+        process.stdout.write(`${(0,_output_js__WEBPACK_IMPORTED_MODULE_1__/* .render */ .XX)(blocks)}\n\n`);
 }
-function say(message) {
-    show([{ kind: 'text', lines: [message] }]);
+function say(...lines) {
+    show((0,_report_block_js__WEBPACK_IMPORTED_MODULE_0__/* .textBlocks */ .IH)(lines));
 }
 
 

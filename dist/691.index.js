@@ -492,7 +492,7 @@ async function parseAndRun(args, logger) {
     const usesShortOption = args.some((arg) => arg.startsWith('-i'));
     const given = givenOptions(options, usesShortOption);
     (0,option_names/* setFrontEnd */.Rl)('cli', given.forCommand);
-    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(955), __webpack_require__.e(750), __webpack_require__.e(246)]).then(__webpack_require__.bind(__webpack_require__, 74246));
+    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(955), __webpack_require__.e(750), __webpack_require__.e(192)]).then(__webpack_require__.bind(__webpack_require__, 44192));
     return runCommand(options, given, usesShortOption, logger);
 }
 
@@ -1772,6 +1772,7 @@ function dropColonAfterRun(text) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Fb: () => (/* binding */ describeWhereToRun),
 /* harmony export */   IH: () => (/* binding */ textBlocks),
+/* harmony export */   L: () => (/* binding */ commandBlock),
 /* harmony export */   TE: () => (/* binding */ omitShownItems),
 /* harmony export */   ZV: () => (/* binding */ listBlocks),
 /* harmony export */   c0: () => (/* binding */ retryBlock),
@@ -1786,10 +1787,13 @@ function textBlocks(lines) {
 function listBlocks(title, items) {
     return items.length === 0 ? [] : [{ kind: 'list', title, items }];
 }
+function commandBlock(title, lines) {
+    return { kind: 'preformatted', isCommand: true, title, lines };
+}
 function retryBlock(lead, command, retry = { options: '', withheld: [] }) {
     const { options, withheld } = retry;
     const title = withheld.length === 0 ? `${lead} run:` : `${lead} run this with your ${withheld.join(' and ')}:`;
-    return { kind: 'preformatted', isCommand: true, title, lines: [`${command} ${options}`.trimEnd()] };
+    return commandBlock(title, [`${command} ${options}`.trimEnd()]);
 }
 function describeWhereToRun(commands, index) {
     const host = commands[index]?.host ?? null;

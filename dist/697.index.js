@@ -273,9 +273,6 @@ class Draft {
     get dropsComment() {
         return this.edits.some(({ before, after }) => after.split('#').length < (before ?? '').split('#').length);
     }
-    clusterOf(host) {
-        return this.after.fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
-    }
     async set(host, name, value) {
         const { inventory } = this.after;
         const [current] = inventory.valuesOf(host, name);
@@ -330,12 +327,12 @@ class Draft {
     #reassign(host, variable, value) {
         const { name, source, group, file } = variable;
         const isInVariablesFile = source === file;
-        if (!isInVariablesFile && group === null) {
+        if (isInVariablesFile)
+            this.edit(file, (text, format) => format.assign(text, null, name, value));
+        else if (group === null)
             this.#assignInEntry(host, variable, name, value);
-            return;
-        }
-        const owner = isInVariablesFile || group === null ? null : { group };
-        this.edit(file, (text, format) => format.assign(text, owner, name, value));
+        else
+            this.edit(file, (text, format) => format.assign(text, { group }, name, value));
     }
     #assignInEntry(host, { file, line }, name, value) {
         this.edit(file, (text, format) => {
@@ -375,7 +372,7 @@ class Draft {
         return `${why} Make the edit where the data comes from, such as in tags or Terraform, and then ${regenerate}.`;
     }
     async #readBack() {
-        const files = this.edits.reduce((all, { path, after }) => (0,ignored_files/* withFile */.D4)(all, path, after), this.before.files);
+        const files = (0,ignored_files/* withEdits */.QU)(this.before.files, this.edits);
         const { inputs } = this.before;
         const { fleet, inventory: found } = await (0,read_fleet/* readFleet */.p)(files, inputs, null);
         const inventory = found ?? (await (0,read_fleet/* readFleet */.p)(files, { ...inputs, serverGroups: ['all'] }, null)).inventory;
@@ -503,9 +500,9 @@ function trackedFilesWith(checkout, words) {
     if (words.length === 0)
         return [];
     const patterns = words.flatMap((word) => ['-e', word]);
-    const options = ['--files-with-matches', '--null', '--no-color', '-I', '--ignore-case', '--word-regexp', '-F'];
-    const list = checkout.git('grep', ...options, ...patterns, '--', ...NOT_SEARCHED);
-    return list?.split('\0').filter((path) => path !== '') ?? [];
+    const options = ['--files-with-matches', '--no-color', '-I', '--ignore-case', '--word-regexp', '-F'];
+    const paths = checkout.listPaths('grep', ...options, ...patterns, '--', ...NOT_SEARCHED);
+    return paths.toSorted((a, b) => a.split('/').length - b.split('/').length);
 }
 
 
@@ -528,20 +525,18 @@ function trackedFilesWith(checkout, words) {
 function isEntryOf({ key }, host) {
     return (0,_inventory_host_names_js__WEBPACK_IMPORTED_MODULE_0__/* .expandHostPattern */ .L)(key, 0).names.includes(host);
 }
-function copyOf(text, { style, key, start, end }) {
+function copyOf(text, { start, end }) {
     const indentation = new RegExp(`^[ \\t]{0,${(0,_lines_js__WEBPACK_IMPORTED_MODULE_1__/* .indentAt */ .oY)(text, start).length}}`);
     const withoutFinalBreak = text.slice(start, end).replace(/\r?\n$/, '');
-    const lines = withoutFinalBreak.split(/\r?\n/).map((line) => line.replace(indentation, ''));
-    return { style, key, lines };
+    return withoutFinalBreak.split(/\r?\n/).map((line) => line.replace(indentation, ''));
 }
 const PLAIN_YAML_KEY = /^(?:[a-z]|\d+\.\d+\.)[\w.-]*$/i;
-function bareEntry(text, neighbour, key) {
-    const { style } = neighbour;
+function bareEntry(text, { style, start }, key) {
     if (style === 'ini')
-        return { style, key, lines: [key] };
-    const needsQuotes = !PLAIN_YAML_KEY.test(key) || text[neighbour.start] === '"';
+        return key;
+    const needsQuotes = !PLAIN_YAML_KEY.test(key) || text[start] === '"';
     const name = needsQuotes ? JSON.stringify(key) : key;
-    return { style, key, lines: [style === 'flow' ? `${name}: {}` : `${name}:`] };
+    return style === 'flow' ? `${name}: {}` : `${name}:`;
 }
 function insertAfter(text, neighbour, lines) {
     const { style, start, end } = neighbour;
@@ -586,7 +581,7 @@ function splitRange(text, entry, host) {
     const position = names.indexOf(host);
     const keysBefore = compressToRange(entry.key, names.slice(0, position));
     const keysAfter = compressToRange(entry.key, names.slice(position + 1));
-    const [firstLine = '', ...otherLines] = (0,_entries_js__WEBPACK_IMPORTED_MODULE_1__/* .copyOf */ .zP)(text, entry).lines;
+    const [firstLine = '', ...otherLines] = (0,_entries_js__WEBPACK_IMPORTED_MODULE_1__/* .copyOf */ .zP)(text, entry);
     let edited = text;
     for (const key of [...keysBefore, host, ...keysAfter].toReversed()) {
         const keyWithPort = port === null ? key : `${key}:${port}`;

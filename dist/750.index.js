@@ -40,6 +40,7 @@ async function despiteOutage(options, request) {
 /* harmony export */   H9: () => (/* binding */ isRead),
 /* harmony export */   KU: () => (/* binding */ DEFAULT_TIMEOUT_SECONDS),
 /* harmony export */   PB: () => (/* binding */ PRINT_API_URL),
+/* harmony export */   bW: () => (/* binding */ mergePatch),
 /* harmony export */   nV: () => (/* binding */ parseApiUrl),
 /* harmony export */   qz: () => (/* binding */ UNKNOWN_TYPE),
 /* harmony export */   vt: () => (/* binding */ create)
@@ -148,6 +149,9 @@ function callFailure(kind, why) {
 function create(object) {
     return { args: ['create', '--filename=-', '--validate=false'], input: JSON.stringify(object) };
 }
+function mergePatch(object, patch) {
+    return ['patch', ...object, '--type=merge', `--patch=${JSON.stringify(patch)}`];
+}
 
 
 /***/ }),
@@ -192,12 +196,78 @@ function formatMinutes(seconds) {
 
 /***/ }),
 
+/***/ 69463:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   GB: () => (/* binding */ runQuery),
+/* harmony export */   P: () => (/* binding */ query),
+/* harmony export */   Pq: () => (/* binding */ json),
+/* harmony export */   kg: () => (/* binding */ combine)
+/* harmony export */ });
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88313);
+/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34423);
+
+
+function query(args, fields, convert) {
+    const entries = Object.entries(fields);
+    const paths = entries.map(([, path]) => path);
+    return {
+        args: ['get', ...args, (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .table */ .tp)(paths)],
+        resource: args[0],
+        paths,
+        parse(result) {
+            const rows = (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .rowsIn */ .Nn)(result, paths);
+            if (rows.kind === 'unknown')
+                return rows;
+            const named = rows.value.map((row) => Object.fromEntries(entries.map(([name, path]) => [name, row.get(path)])));
+            try {
+                return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)(named.map((cells) => convert(cells)));
+            }
+            catch (error) {
+                if (error instanceof SyntaxError)
+                    return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .unknown */ .L5)('the kubectl output has an unexpected format');
+                throw error;
+            }
+        },
+    };
+}
+async function runQuery(kubectl, request, seconds) {
+    const [result] = await kubectl.run([request], seconds);
+    return request.parse(result);
+}
+function combine(queries) {
+    const entries = Object.entries(queries);
+    const resources = entries.map(([, { resource }]) => resource).join();
+    const output = (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .tableByKind */ .u4)(new Map(entries.map(([kind, { paths }]) => [kind, paths])));
+    return {
+        args: ['get', resources, '--all-namespaces', output],
+        resultFor(kind, result) {
+            if (result?.kind !== 'ok')
+                return result;
+            const lines = result.text.split('\n').flatMap((line) => {
+                const [first = ''] = line.split('\t', 1);
+                if (first === kind)
+                    return line.slice(kind.length + 1);
+                return Object.hasOwn(queries, first) ? [] : line;
+            });
+            return { kind: 'ok', text: lines.join('\n') };
+        },
+    };
+}
+function json(cell, missing) {
+    return cell === '' ? missing : JSON.parse(cell);
+}
+
+
+/***/ }),
+
 /***/ 34423:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Nn: () => (/* binding */ rowsIn),
-/* harmony export */   p_: () => (/* binding */ list),
+/* harmony export */   XL: () => (/* binding */ selectNode),
 /* harmony export */   tp: () => (/* binding */ table),
 /* harmony export */   u4: () => (/* binding */ tableByKind)
 /* harmony export */ });
@@ -213,6 +283,9 @@ function tableByKind(fields) {
 function range(subscript, fields) {
     return `{range .items[${subscript}]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`;
 }
+function selectNode(node) {
+    return ['nodes', `--field-selector=metadata.name=${node}`];
+}
 function rowsIn(result, fields) {
     if (result?.kind !== 'ok')
         return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_0__/* .unknown */ .L5)(result?.why ?? 'the query was not sent');
@@ -221,10 +294,6 @@ function rowsIn(result, fields) {
     if (rows.some((row) => row.length !== fields.length))
         return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_0__/* .unknown */ .L5)('the kubectl output has an unexpected format');
     return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_0__/* .known */ .eO)(rows.map((row) => new Map(fields.map((field, index) => [field, row[index] ?? '']))));
-}
-async function list(kubectl, args, fields, seconds) {
-    const [result] = await kubectl.run([{ args: ['get', ...args, table(fields)] }], seconds);
-    return rowsIn(result, fields);
 }
 
 
@@ -261,8 +330,8 @@ var api_outage = __webpack_require__(31587);
 var kubectl = __webpack_require__(41921);
 // EXTERNAL MODULE: ./lib/cluster/kubectl/poll.js
 var poll = __webpack_require__(95770);
-// EXTERNAL MODULE: ./lib/cluster/kubectl/table.js
-var table = __webpack_require__(34423);
+// EXTERNAL MODULE: ./lib/cluster/kubectl/query.js
+var query = __webpack_require__(69463);
 ;// CONCATENATED MODULE: ./lib/cluster/lock/leases.js
 
 
@@ -273,31 +342,29 @@ const SWAP_NODES = 'github-runner.exadev.com/swap-nodes';
 const COLLECTION_NAMESPACE = 'github-runner-platform';
 const LEASE_SECONDS = 60;
 const REQUEST_SECONDS = 12;
-const FIELDS = [
-    '.metadata.name',
-    '.metadata.resourceVersion',
-    '.spec.holderIdentity',
-    '.spec.leaseDurationSeconds',
-    '.spec.renewTime',
-];
+const FIELDS = {
+    name: '.metadata.name',
+    version: '.metadata.resourceVersion',
+    holder: '.spec.holderIdentity',
+    seconds: '.spec.leaseDurationSeconds',
+    renewTime: '.spec.renewTime',
+};
 async function readLeases(servers, seconds = REQUEST_SECONDS) {
     const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);
-    const namespaces = ['kube-system', COLLECTION_NAMESPACE].map((name) => `namespaces/${name}`);
+    const namespaces = ['namespaces/kube-system', `namespaces/${COLLECTION_NAMESPACE}`];
     const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'];
-    const rows = await (0,table/* list */.p_)(servers, args, FIELDS, seconds);
+    const rows = await (0,query/* runQuery */.GB)(servers, (0,query/* query */.P)(args, FIELDS, parseLease), seconds);
     if (rows.kind === 'unknown')
         return rows;
-    const find = (name) => rows.value.find((row) => row.get('.metadata.name') === name);
+    const find = (name) => rows.value.find((row) => row.name === name);
     if (find('kube-system') === undefined)
         return (0,known/* unknown */.L5)('the API did not return the kube-system namespace');
     const usesCollection = find(COLLECTION_LEASE) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
-    return (0,known/* known */.eO)((usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE]).map((name) => ({
-        name,
-        version: find(name)?.get('.metadata.resourceVersion') ?? '',
-        holder: find(name)?.get('.spec.holderIdentity') ?? '',
-        seconds: Number(find(name)?.get('.spec.leaseDurationSeconds')) || LEASE_SECONDS,
-        renewTime: Date.parse(find(name)?.get('.spec.renewTime') ?? ''),
-    })));
+    const inUse = usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE];
+    return (0,known/* known */.eO)(inUse.map((name) => find(name) ?? parseLease({ name })));
+}
+function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '' }) {
+    return { name, version, holder, seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
 }
 const PRINT_VERSION = '--output=jsonpath={.metadata.resourceVersion}';
 async function writeLeases(servers, leases, spec, nodes = '') {
@@ -315,9 +382,8 @@ function writeCall({ name, version }, spec, nodes) {
         const metadata = { name, namespace: 'kube-system', annotations: nodes === '' ? undefined : annotations };
         return (0,kubectl/* create */.vt)({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
     }
-    const patch = JSON.stringify({ metadata: { resourceVersion: version, annotations }, spec });
     const lease = ['leases.coordination.k8s.io', name, '--namespace=kube-system'];
-    return { args: ['patch', ...lease, '--type=merge', `--patch=${patch}`] };
+    return { args: (0,kubectl/* mergePatch */.bW)(lease, { metadata: { resourceVersion: version, annotations }, spec }) };
 }
 function specHeldBy(holder, now) {
     const renewTime = new Date(now).toISOString().replace(/Z$/, '000Z');
@@ -514,7 +580,7 @@ function withoutUuid(holder) {
 
 /***/ }),
 
-/***/ 88856:
+/***/ 9449:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -586,61 +652,10 @@ function parseOwnSnapshots(table, node) {
 
 // EXTERNAL MODULE: ./lib/state/pods/node-changes.js
 var node_changes = __webpack_require__(32644);
+// EXTERNAL MODULE: ./lib/cluster/kubectl/query.js
+var query = __webpack_require__(69463);
 // EXTERNAL MODULE: ./lib/cluster/kubectl/table.js
 var table = __webpack_require__(34423);
-;// CONCATENATED MODULE: ./lib/cluster/kubectl/query.js
-
-
-function query(args, fields, convert) {
-    const entries = Object.entries(fields);
-    const paths = entries.map(([, path]) => path);
-    return {
-        args: ['get', ...args, (0,table/* table */.tp)(paths)],
-        resource: args[0],
-        paths,
-        parse(result) {
-            const rows = (0,table/* rowsIn */.Nn)(result, paths);
-            if (rows.kind === 'unknown')
-                return rows;
-            const named = rows.value.map((row) => Object.fromEntries(entries.map(([name, path]) => [name, row.get(path)])));
-            try {
-                return (0,known/* known */.eO)(named.map((cells) => convert(cells)));
-            }
-            catch (error) {
-                if (error instanceof SyntaxError)
-                    return (0,known/* unknown */.L5)('the kubectl output has an unexpected format');
-                throw error;
-            }
-        },
-    };
-}
-async function runQuery(kubectl, request) {
-    const [result] = await kubectl.run([request]);
-    return request.parse(result);
-}
-function combine(queries) {
-    const entries = Object.entries(queries);
-    const resources = entries.map(([, { resource }]) => resource).join();
-    const output = (0,table/* tableByKind */.u4)(new Map(entries.map(([kind, { paths }]) => [kind, paths])));
-    return {
-        args: ['get', resources, '--all-namespaces', output],
-        resultFor(kind, result) {
-            if (result?.kind !== 'ok')
-                return result;
-            const lines = result.text.split('\n').flatMap((line) => {
-                const [first = ''] = line.split('\t', 1);
-                if (first === kind)
-                    return line.slice(kind.length + 1);
-                return Object.hasOwn(queries, first) ? [] : line;
-            });
-            return { kind: 'ok', text: lines.join('\n') };
-        },
-    };
-}
-function json(cell, missing) {
-    return cell === '' ? missing : JSON.parse(cell);
-}
-
 ;// CONCATENATED MODULE: ./lib/cluster/nodes/annotations.js
 const CORDON = 'fleet-role/cordoned-by';
 const BASELINE = 'fleet-role/ready-before';
@@ -693,10 +708,10 @@ function parseBaseline(text) {
 var node_flags = __webpack_require__(23652);
 ;// CONCATENATED MODULE: ./lib/cluster/nodes/patch-node.js
 
+
 const FIELD_MANAGER = 'fleet-role';
 function patchNode(servers, node, patch, manager = FIELD_MANAGER) {
-    const options = ['--type=merge', `--patch=${JSON.stringify(patch)}`, `--field-manager=${manager}`];
-    return servers.execute(['patch', 'node', node, ...options]);
+    return servers.execute([...(0,kubectl_kubectl/* mergePatch */.bW)(['node', node], patch), `--field-manager=${manager}`]);
 }
 function annotateNode(servers, node, annotations) {
     return patchNode(servers, node, { metadata: { annotations } });
@@ -748,11 +763,11 @@ function parsePlaceable(cells) {
     return {
         namespace: cells.namespace,
         name: cells.name,
-        claims: json(cells.volumes, []).flatMap((each) => each.persistentVolumeClaim?.claimName ?? []),
-        nodeSelector: json(cells.nodeSelector, {}),
-        nodeAffinity: json(cells.nodeAffinity, null),
-        antiAffinity: json(cells.antiAffinity, []),
-        tolerations: json(cells.tolerations, []),
+        claims: (0,query/* json */.Pq)(cells.volumes, []).flatMap((each) => each.persistentVolumeClaim?.claimName ?? []),
+        nodeSelector: (0,query/* json */.Pq)(cells.nodeSelector, {}),
+        nodeAffinity: (0,query/* json */.Pq)(cells.nodeAffinity, null),
+        antiAffinity: (0,query/* json */.Pq)(cells.antiAffinity, []),
+        tolerations: (0,query/* json */.Pq)(cells.tolerations, []),
         requests: sumResources(cells.cpu, cells.memory),
         isCritical: cells.priorityClass.startsWith('system-'),
     };
@@ -771,13 +786,13 @@ const POD_FIELDS = {
     scheduled: '.status.conditions[?(@.type=="PodScheduled")]',
 };
 function parseController(owners) {
-    const references = json(owners, []);
+    const references = (0,query/* json */.Pq)(owners, []);
     return references.find(({ controller }) => controller) ?? null;
 }
 function podQuery(...filters) {
-    return query(['pods', '--all-namespaces', ...filters], POD_FIELDS, (cells) => {
+    return (0,query/* query */.P)(['pods', '--all-namespaces', ...filters], POD_FIELDS, (cells) => {
         const { uid, node, phase, deletionTimestamp } = cells;
-        const mounted = json(cells.volumes, []);
+        const mounted = (0,query/* json */.Pq)(cells.volumes, []);
         return {
             ...parsePlaceable(cells),
             uid,
@@ -785,18 +800,18 @@ function podQuery(...filters) {
             phase,
             deletionTimestamp,
             ready: cells.ready === 'True',
-            labels: json(cells.labels, {}),
+            labels: (0,query/* json */.Pq)(cells.labels, {}),
             controller: parseController(cells.owners),
-            finalizers: json(cells.finalizers, []),
+            finalizers: (0,query/* json */.Pq)(cells.finalizers, []),
             ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
             hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
             waitingReason: cells.waiting.split(' ')[0] ?? '',
-            schedulingError: json(cells.scheduled, {}).message ?? '',
+            schedulingError: (0,query/* json */.Pq)(cells.scheduled, {}).message ?? '',
         };
     });
 }
 function runnerQuery(selector, ...filters) {
-    return query(['pods', '--all-namespaces', `--selector=${selector}`, ...filters], NAME_FIELDS, workloads/* keyOf */.TN);
+    return (0,query/* query */.P)(['pods', '--all-namespaces', `--selector=${selector}`, ...filters], NAME_FIELDS, workloads/* keyOf */.TN);
 }
 function selectorError(result) {
     return result?.kind === 'refused' && /\(BadRequest\)|unable to parse requirement/.test(result.why)
@@ -808,15 +823,15 @@ const BUDGET_STATUS = {
     expected: '.status.expectedPods',
     desired: '.status.desiredHealthy',
 };
-const BUDGETS = query(['poddisruptionbudgets.policy', '--all-namespaces'], { ...NAME_FIELDS, selector: '.spec.selector', owners: '.metadata.ownerReferences', ...BUDGET_STATUS }, ({ namespace, name, selector, owners, allowed, expected, desired }) => ({
+const BUDGETS = (0,query/* query */.P)(['poddisruptionbudgets.policy', '--all-namespaces'], { ...NAME_FIELDS, selector: '.spec.selector', owners: '.metadata.ownerReferences', ...BUDGET_STATUS }, ({ namespace, name, selector, owners, allowed, expected, desired }) => ({
     namespace,
     name,
-    selector: json(selector, null),
+    selector: (0,query/* json */.Pq)(selector, null),
     disruptionsAllowed: Number(allowed),
     slack: Number.parseInt(expected, 10) - Number.parseInt(desired, 10),
     hasOwner: owners !== '',
 }));
-const NODES = query(['nodes'], {
+const NODES = (0,query/* query */.P)(['nodes'], {
     name: '.metadata.name',
     labels: '.metadata.labels',
     taints: '.spec.taints',
@@ -826,13 +841,13 @@ const NODES = query(['nodes'], {
     memory: '.status.allocatable.memory',
 }, (cells) => ({
     name: cells.name,
-    labels: json(cells.labels, {}),
-    taints: json(cells.taints, []),
+    labels: (0,query/* json */.Pq)(cells.labels, {}),
+    taints: (0,query/* json */.Pq)(cells.taints, []),
     unschedulable: cells.unschedulable === 'true',
     ready: cells.ready === 'True',
     allocatable: sumResources(cells.cpu, cells.memory),
 }));
-const VOLUMES = query(['persistentvolumes'], {
+const VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     name: '.metadata.name',
     claim: '.spec.claimRef',
     nodeAffinity: '.spec.nodeAffinity.required.nodeSelectorTerms',
@@ -841,8 +856,8 @@ const VOLUMES = query(['persistentvolumes'], {
     phase: '.status.phase',
 }, ({ name, claim, nodeAffinity, hostPath, localPath, phase }) => ({
     name,
-    claim: phase === 'Released' || phase === 'Failed' ? null : json(claim, null),
-    nodeAffinity: json(nodeAffinity, null),
+    claim: phase === 'Released' || phase === 'Failed' ? null : (0,query/* json */.Pq)(claim, null),
+    nodeAffinity: (0,query/* json */.Pq)(nodeAffinity, null),
     isHostPath: hostPath !== '',
     path: hostPath || localPath,
 }));
@@ -859,14 +874,14 @@ function parseQuantity(quantity) {
         : 1000 ** (DECIMAL_SUFFIXES.indexOf(suffix) - 3);
     return Number(number) * factor;
 }
-const SCALE_SETS = query(['autoscalingrunnersets.actions.github.com', '--all-namespaces'], placeableFields('.spec.template.spec'), parsePlaceable);
-const DNS_DEPLOYMENTS = query(['deployments.apps', `--namespace=${workloads/* SYSTEM_NAMESPACE */.eG}`, `--selector=${pods_dns/* DNS_SELECTOR */.OW}`], { ...NAME_FIELDS, replicas: '.spec.replicas' }, ({ replicas }) => replicas);
+const SCALE_SETS = (0,query/* query */.P)(['autoscalingrunnersets.actions.github.com', '--all-namespaces'], placeableFields('.spec.template.spec'), parsePlaceable);
+const DNS_DEPLOYMENTS = (0,query/* query */.P)(['deployments.apps', `--namespace=${workloads/* SYSTEM_NAMESPACE */.eG}`, `--selector=${pods_dns/* DNS_SELECTOR */.OW}`], { ...NAME_FIELDS, replicas: '.spec.replicas' }, ({ replicas }) => replicas);
 async function observeDns(kubectl, pods) {
     if (pods.kind === 'unknown')
         return pods;
     if (pods.value.some(pods_dns/* isDnsPod */.Lu))
         return (0,known/* known */.eO)('enabled');
-    const deployments = await runQuery(kubectl, DNS_DEPLOYMENTS);
+    const deployments = await (0,query/* runQuery */.GB)(kubectl, DNS_DEPLOYMENTS);
     if (deployments.kind === 'unknown')
         return deployments;
     if (deployments.value.length === 0)
@@ -876,7 +891,7 @@ async function observeDns(kubectl, pods) {
 const OBSERVE_SECONDS = 90;
 async function observeWorkloads(kubectl, selector) {
     const [all, selected] = [podQuery(), runnerQuery(selector)];
-    const lists = combine({ Pod: all, Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
+    const lists = (0,query/* combine */.kg)({ Pod: all, Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
     const [sets, listed, runners] = await kubectl.run([SCALE_SETS, lists, selected], OBSERVE_SECONDS);
     const pods = all.parse(lists.resultFor('Pod', listed));
     const lacksController = sets?.kind === 'refused' && sets.why.includes(kubectl_kubectl/* UNKNOWN_TYPE */.qz);
@@ -911,6 +926,7 @@ async function findOwnNodes(kubectl, candidates) {
 }
 
 ;// CONCATENATED MODULE: ./lib/cluster/pods/dns.js
+
 
 
 
@@ -1002,11 +1018,11 @@ async function endHandover(servers, listed) {
 }
 const podArguments = ({ namespace, name }) => ['pod', name, `--namespace=${namespace}`];
 function relabel(servers, pod, labels) {
-    const patch = JSON.stringify({ metadata: { labels } });
-    return servers.execute(['patch', ...podArguments(pod), '--type=merge', `--patch=${patch}`]);
+    return servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(podArguments(pod), { metadata: { labels } }));
 }
 
 ;// CONCATENATED MODULE: ./lib/cluster/drain/cordon.js
+
 
 
 
@@ -1025,9 +1041,9 @@ const FIELDS = {
     managers: '.metadata.managedFields',
 };
 function nodeQuery(node) {
-    return query(['nodes', `--field-selector=metadata.name=${node}`], FIELDS, (cells) => {
+    return (0,query/* query */.P)((0,table/* selectNode */.XL)(node), FIELDS, (cells) => {
         const isAnnotated = cells.run !== '';
-        const managers = json(cells.managers, []);
+        const managers = (0,query/* json */.Pq)(cells.managers, []);
         const isCordoned = cells.unschedulable === 'true';
         const owner = isAnnotated && !isAnnotationStale(managers, CORDON) ? 'ours' : 'foreign';
         const mark = isCordoned ? parseTakenOut(cells.takenOut) : undefined;
@@ -1036,7 +1052,7 @@ function nodeQuery(node) {
             cordon: isCordoned ? owner : 'none',
             isAnnotated,
             takenOut: mark && { ...mark, keepsCordon: mark.keepsCordon || isAnnotationStale(managers, TAKEN_OUT) },
-            isServer: (0,node_changes/* hasServerLabel */.o6)(json(cells.labels, {})),
+            isServer: (0,node_changes/* hasServerLabel */.o6)((0,query/* json */.Pq)(cells.labels, {})),
         };
     });
 }
@@ -1069,7 +1085,7 @@ function takeBack(servers, node, run) {
     });
 }
 async function withNodeState(servers, node, change) {
-    const observed = await runQuery(servers, nodeQuery(node));
+    const observed = await (0,query/* runQuery */.GB)(servers, nodeQuery(node));
     if (observed.kind === 'unknown')
         return (0,step_result/* failed */.g)(observed.why);
     const [state] = observed.value;
@@ -1221,7 +1237,7 @@ const desired_replicas_FIELDS = {
 const parseCount = (cell) => (/^\d+$/.test(cell) ? Number(cell) : null);
 function desiredReplicasQuery(kind) {
     const hasStatus = ({ observed }) => kind === 'Deployment' && observed !== '';
-    return query([RESOURCES.get(kind) ?? kind, '--all-namespaces'], desired_replicas_FIELDS, (cells) => ({
+    return (0,query/* query */.P)([RESOURCES.get(kind) ?? kind, '--all-namespaces'], desired_replicas_FIELDS, (cells) => ({
         namespace: cells.namespace,
         name: cells.name,
         replicas: parseCount(cells.replicas),
@@ -1259,13 +1275,14 @@ async function readDesiredReplicas(servers, workloads) {
 
 
 
+
 const PODS = podQuery();
-const REPLICA_SETS = query(['replicasets.apps', '--all-namespaces'], { ...NAME_FIELDS, owners: '.metadata.ownerReferences', replicas: '.spec.replicas' }, ({ owners, replicas, ...name }) => ({
+const REPLICA_SETS = (0,query/* query */.P)(['replicasets.apps', '--all-namespaces'], { ...NAME_FIELDS, owners: '.metadata.ownerReferences', replicas: '.spec.replicas' }, ({ owners, replicas, ...name }) => ({
     ...name,
     controller: parseController(owners),
     replicas: Number(replicas),
 }));
-const PODS_AND_NODES = combine({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
+const PODS_AND_NODES = (0,query/* combine */.kg)({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
 function parsePodsAndNodes(result) {
     const pods = PODS.parse(PODS_AND_NODES.resultFor('Pod', result));
     const replicaSets = REPLICA_SETS.parse(PODS_AND_NODES.resultFor('ReplicaSet', result));
@@ -1284,7 +1301,7 @@ function baselineQuery(node) {
         baseline: `.metadata.annotations.${BASELINE}`,
         before: `.metadata.annotations.${BEFORE_RESTART}`,
     };
-    return query(['nodes', `--field-selector=metadata.name=${node}`], fields, ({ baseline, before }) => parseBaseline(baseline) ?? (before === '' ? null : {}));
+    return (0,query/* query */.P)((0,table/* selectNode */.XL)(node), fields, ({ baseline, before }) => parseBaseline(baseline) ?? (before === '' ? null : {}));
 }
 function storeBaseline(servers, node, baseline) {
     const annotations = baseline === null ? CLEAR_RESTART_ANNOTATIONS : { [BASELINE]: JSON.stringify(baseline) };
@@ -1318,7 +1335,7 @@ async function awaitWorkloads(servers, node, { ifUnready, acceptsStranded, taken
     let baseline;
     const result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, async () => {
         if (baseline === undefined) {
-            const stored = await runQuery(servers, baselineQuery(node));
+            const stored = await (0,query/* runQuery */.GB)(servers, baselineQuery(node));
             if (stored.kind === 'unknown')
                 return (0,step_result/* failed */.g)(`Could not read the Node ${node}: ${stored.why}`);
             baseline = stored.value[0] ?? null;
@@ -1364,23 +1381,22 @@ async function describeUnreadyWorkloads(servers, node, baseline, skips) {
 
 
 
+
 const CORDON_TAINT = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 const UNSCHEDULED = podQuery('--field-selector=spec.nodeName=');
-const CORDONED = query(['nodes', '--field-selector=spec.unschedulable=true'], NAME_FIELDS, ({ name }) => name);
+const CORDONED = (0,query/* query */.P)(['nodes', '--field-selector=spec.unschedulable=true'], NAME_FIELDS, ({ name }) => name);
 async function findPodsBlockedByCordon(servers) {
-    return (0,known/* valueOr */.dd)(await runQuery(servers, UNSCHEDULED), []).filter(({ schedulingError, tolerations }) => schedulingError.includes('unschedulable') && !(0,scheduling/* tolerates */.GD)(tolerations, CORDON_TAINT));
+    return (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, UNSCHEDULED), []).filter(({ schedulingError, tolerations }) => schedulingError.includes('unschedulable') && !(0,scheduling/* tolerates */.GD)(tolerations, CORDON_TAINT));
 }
 async function admitPods(servers, node, pods) {
     if (pods.length === 0)
         return;
-    const cordoned = await runQuery(servers, CORDONED);
+    const cordoned = await (0,query/* runQuery */.GB)(servers, CORDONED);
     if (cordoned.kind === 'unknown' || cordoned.value.some((name) => name !== node))
         return;
     const calls = pods.map(({ namespace, name, tolerations }) => {
         const patch = { spec: { tolerations: [...tolerations, { ...CORDON_TAINT, operator: 'Exists' }] } };
-        return {
-            args: ['patch', 'pod', name, `--namespace=${namespace}`, '--type=merge', `--patch=${JSON.stringify(patch)}`],
-        };
+        return { args: (0,kubectl_kubectl/* mergePatch */.bW)(['pod', name, `--namespace=${namespace}`], patch) };
     });
     await servers.run(calls);
 }
@@ -1417,7 +1433,7 @@ class Eviction {
         const waiting = pods.filter((pod) => !this.#isLeaving(pod));
         if (waiting.length === 0)
             return false;
-        this.#budgets = (0,known/* valueOr */.dd)(await runQuery(this.#servers, BUDGETS), this.#budgets);
+        this.#budgets = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(this.#servers, BUDGETS), this.#budgets);
         const first = waiting.filter((pod) => !this.#goesLast(pod));
         const budgetCount = (pod) => (0,scheduling/* findBudgets */.o$)(pod, this.#budgets).length;
         const due = (first.length > 0 ? first : waiting).toSorted((a, b) => budgetCount(b) - budgetCount(a));
@@ -1522,7 +1538,7 @@ const DESCRIPTIONS = {
     unregistered: 'not registered with GitHub yet',
     unknown: 'no EphemeralRunner status, so presumed busy',
 };
-const STATES = query([RESOURCE, '--all-namespaces'], runner_pods_FIELDS, (cells) => {
+const STATES = (0,query/* query */.P)([RESOURCE, '--all-namespaces'], runner_pods_FIELDS, (cells) => {
     if (cells.job || cells.request)
         return [(0,workloads/* keyOf */.TN)(cells), 'busy'];
     if (cells.deleted)
@@ -1530,7 +1546,7 @@ const STATES = query([RESOURCE, '--all-namespaces'], runner_pods_FIELDS, (cells)
     return [(0,workloads/* keyOf */.TN)(cells), cells.id ? 'idle' : 'unregistered'];
 });
 async function observeRunners(servers, pods) {
-    const states = new Map(pods.every(workloads/* isWorkflowPod */.$E) ? [] : (0,known/* valueOr */.dd)(await runQuery(servers, STATES), []));
+    const states = new Map(pods.every(workloads/* isWorkflowPod */.$E) ? [] : (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, STATES), []));
     return pods.map((pod) => ({ pod, state: (0,workloads/* isWorkflowPod */.$E)(pod) ? 'workflow' : (states.get((0,workloads/* keyOf */.TN)(pod)) ?? 'unknown') }));
 }
 function describeRunner({ pod, state }) {
@@ -1581,8 +1597,8 @@ async function returnToService(servers, node, options, keepsBaseline = false) {
 
 const WORKFLOW_POLL_SECONDS = 5;
 const workflow_pods_PODS = podQuery(`--selector=${workloads/* WORKFLOW_LABEL */.FC}`);
-const RUNNING = query(['pods', '--all-namespaces', '--field-selector=status.phase=Running'], NAME_FIELDS, workloads/* keyOf */.TN);
-const workflow_pods_NODES = query(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
+const RUNNING = (0,query/* query */.P)(['pods', '--all-namespaces', '--field-selector=status.phase=Running'], NAME_FIELDS, workloads/* keyOf */.TN);
+const workflow_pods_NODES = (0,query/* query */.P)(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
 async function awaitWorkflowPods(servers, node, options) {
     const { sleep, signal, progress, drainTimeoutSeconds } = options;
     const startedAt = (0,running_time/* runningTime */.XX)(options);
@@ -1619,17 +1635,17 @@ async function awaitWorkflowPods(servers, node, options) {
     return result ?? (0,step_result/* failed */.g)('The run was cancelled during the drain.');
 }
 async function listWorkflowPods(servers, own) {
-    const pods = await runQuery(servers, workflow_pods_PODS);
+    const pods = await (0,query/* runQuery */.GB)(servers, workflow_pods_PODS);
     if (pods.kind === 'unknown')
         return pods;
     const running = pods.value.filter((pod) => !(0,workloads/* isFinished */.$g)(pod) && !own.includes(pod.name) && !own.includes(pod.labels[workloads/* WORKFLOW_LABEL */.FC] ?? ''));
     if (running.length === 0)
         return (0,known/* known */.eO)([]);
-    const nodes = await runQuery(servers, workflow_pods_NODES);
+    const nodes = await (0,query/* runQuery */.GB)(servers, workflow_pods_NODES);
     if (nodes.kind === 'unknown')
         return nodes;
     const live = new Set(nodes.value.filter(({ ready }) => ready === 'True').map(({ name }) => name));
-    const runners = await runQuery(servers, RUNNING);
+    const runners = await (0,query/* runQuery */.GB)(servers, RUNNING);
     if (runners.kind === 'unknown')
         return runners;
     const hasRunner = ({ namespace, labels }) => runners.value.includes((0,workloads/* keyOf */.TN)({ namespace, name: labels[workloads/* WORKFLOW_LABEL */.FC] ?? '' }));
@@ -1689,7 +1705,7 @@ async function drain(servers, node, mode, options) {
         return mode.takesCordon && state.cordon === 'foreign' ? adoptCordon(servers, node, options.run) : drained;
     }
     if (state.cordon !== 'none') {
-        await endHandover(servers, await runQuery(servers, DNS_PODS));
+        await endHandover(servers, await (0,query/* runQuery */.GB)(servers, DNS_PODS));
         return drained;
     }
     const uncordoned = await returnToService(servers, node, options);
@@ -2047,8 +2063,10 @@ function passwordVerifier(encodedHash) {
 
 
 
+
+
 const TAINTS = '.spec.taints';
-const VERSION = '.metadata.resourceVersion';
+const taints_FIELDS = { version: '.metadata.resourceVersion', taints: TAINTS };
 const PATCH_ATTEMPTS = 5;
 function parseTaints(text) {
     try {
@@ -2060,20 +2078,18 @@ function parseTaints(text) {
     }
 }
 async function syncTaints(servers, node, { add, remove }) {
+    const request = (0,query/* query */.P)((0,table/* selectNode */.XL)(node), taints_FIELDS, (cells) => cells);
     for (let attempt = 1;; attempt += 1) {
-        const rows = await (0,table/* list */.p_)(servers, ['nodes', `--field-selector=metadata.name=${node}`], [VERSION, TAINTS]);
+        const rows = await (0,query/* runQuery */.GB)(servers, request);
         if (rows.kind === 'unknown')
             return (0,step_result/* failed */.g)(`The taints of ${node} could not be read: ${rows.why}.`);
         const [row] = rows.value;
-        const current = parseTaints(row?.get(TAINTS));
+        const current = parseTaints(row?.taints);
         if (row === undefined || current === null)
             return (0,step_result/* failed */.g)(`The API did not return the Node ${node}. Run this again.`);
         const kept = current.filter((taint) => !(0,taints/* includesTaint */.yU)([...add, ...remove], (0,taints/* formatTaint */.eh)(taint)));
-        const patch = {
-            metadata: { resourceVersion: row.get(VERSION) },
-            spec: { taints: [...kept, ...add.map(taints/* parseTaint */.kR)] },
-        };
-        const result = await servers.execute(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
+        const patch = { metadata: { resourceVersion: row.version }, spec: { taints: [...kept, ...add.map(taints/* parseTaint */.kR)] } };
+        const result = await servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(['node', node], patch));
         if (result.ok || attempt === PATCH_ATTEMPTS || !result.reason.includes('(Conflict)'))
             return result;
     }
@@ -2502,7 +2518,8 @@ async function isLive(server, error, results) {
 
 
 
-const FINALIZERS = '.metadata.finalizers';
+
+const delete_node_FIELDS = { name: '.metadata.name', finalizers: '.metadata.finalizers' };
 async function deleteNode(servers, node, options) {
     const unlabelled = await deleteNodeMetadata(servers, node, { labels: [node_changes/* ETCD_LABEL */.yr], annotations: [] });
     if (!unlabelled.ok && !unlabelled.reason.includes('(NotFound)'))
@@ -2510,14 +2527,15 @@ async function deleteNode(servers, node, options) {
     const deleted = await servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
     if (!deleted.ok)
         return deleted;
+    const request = (0,query/* query */.P)((0,table/* selectNode */.XL)(node), delete_node_FIELDS, (cells) => (0,query/* json */.Pq)(cells.finalizers, []));
     let finalizers = [];
     const gone = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, async () => {
-        const rows = await (0,table/* list */.p_)(servers, ['nodes', `--field-selector=metadata.name=${node}`], ['.metadata.name', FINALIZERS]);
+        const rows = await (0,query/* runQuery */.GB)(servers, request);
         if (rows.kind === 'unknown')
             return (0,step_result/* failed */.g)(rows.why);
         if (rows.value.length === 0)
             return step_result.OK;
-        finalizers = JSON.parse(rows.value[0]?.get(FINALIZERS) || '[]');
+        finalizers = rows.value.flat();
         return (0,step_result/* failed */.g)(`The Node ${node} still exists`);
     });
     if (gone.ok || !gone.hasTimedOut)
@@ -2687,13 +2705,10 @@ class Heartbeat {
         return this.#renewals.size >= 2;
     }
     async read(kubectl, node) {
-        const lease = [
-            'leases.coordination.k8s.io',
-            '--namespace=kube-node-lease',
-            `--field-selector=metadata.name=${node}`,
-        ];
-        for (const row of (0,known/* valueOr */.dd)(await (0,table/* list */.p_)(kubectl, lease, ['.spec.renewTime']), []))
-            this.#renewals.add(row.get('.spec.renewTime') ?? '');
+        const options = ['--namespace=kube-node-lease', `--field-selector=metadata.name=${node}`];
+        const request = (0,query/* query */.P)(['leases.coordination.k8s.io', ...options], { time: '.spec.renewTime' }, ({ time }) => time);
+        for (const time of (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(kubectl, request), []))
+            this.#renewals.add(time);
     }
 }
 class Watches {
@@ -2729,7 +2744,7 @@ var join_urls = __webpack_require__(88721);
 
 
 
-const preflight_NAME = '.metadata.name';
+const preflight_ADDRESSES = (0,query/* query */.P)(['nodes'], { name: '.metadata.name', ips: INTERNAL_IPS }, ({ name, ips }) => [name, ips.split(' ')[0] ?? '']);
 async function probeCluster(kubectl, observed) {
     const [addresses, url, upgrades] = await Promise.all([
         observed === undefined ? readAddresses(kubectl) : (0,known/* known */.eO)(observed),
@@ -2739,11 +2754,8 @@ async function probeCluster(kubectl, observed) {
     return { addresses, upgrades, apiPort: url.kind === 'known' ? (0,known/* known */.eO)((0,join_urls/* parseJoinUrl */.lg)(url.value)?.port ?? 443) : url };
 }
 async function readAddresses(kubectl) {
-    const nodes = await (0,table/* list */.p_)(kubectl, ['nodes'], [preflight_NAME, INTERNAL_IPS]);
-    if (nodes.kind === 'unknown')
-        return nodes;
-    const entries = nodes.value.map((row) => [row.get(preflight_NAME) ?? '', row.get(INTERNAL_IPS)?.split(' ')[0] ?? '']);
-    return (0,known/* known */.eO)(new Map(entries.filter(([, address]) => address !== '')));
+    const nodes = await (0,query/* runQuery */.GB)(kubectl, preflight_ADDRESSES);
+    return nodes.kind === 'unknown' ? nodes : (0,known/* known */.eO)(new Map(nodes.value.filter(([, address]) => address !== '')));
 }
 async function readUpgrades(kubectl) {
     const [result] = await kubectl.run([{ args: ['get', '--raw', '/apis/upgrade.cattle.io/v1/plans'] }]);
@@ -2862,7 +2874,7 @@ async function run(connection, script, input = [], seconds = 30) {
     if (result.kind === 'unreachable')
         throw new HostError(result.message, result);
     if (result.kind === 'exited')
-        throw new CommandError((0,remote_output/* firstLine */.T)(result.stderr) || `exit status ${result.code}`);
+        throw new CommandError((0,remote_output/* firstLine */.TM)(result.stderr) || `exit status ${result.code}`);
     throw new HostError(`A command timed out after ${result.seconds} seconds. Check the load on the host, then retry.`);
 }
 class ConfigError extends HostError {
@@ -2892,9 +2904,14 @@ function describeFailure(result) {
             const lines = (0,redact_secrets/* redactSecrets */.fp)(result.stderr)
                 .split('\n')
                 .filter((line) => line.trim() !== '' && !DOCKER_POINTER.test(line));
-            return (0,remote_output/* firstLine */.T)(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
+            return (0,remote_output/* firstLine */.TM)(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
         }
     }
+}
+function toStepResult(result) {
+    const outcome = result.kind === 'done' ? step_result.OK : (0,step_result/* failed */.g)(`${describeFailure(result)}.`);
+    const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
+    return backup === undefined ? outcome : { ...outcome, backup };
 }
 const CONFIRM_SECONDS = 60;
 function confirmingTimeouts(connection) {
@@ -3091,6 +3108,7 @@ function parse(text) {
 ;// CONCATENATED MODULE: ./lib/hosts/compose/project.js
 
 
+
 const ROLE_MOUNT = '/etc/github-runner';
 const INSTALLED_ENTRYPOINT = `${ROLE_MOUNT}/node-entrypoint.sh`;
 const CONTAINER_DATA_DIR = '/var/lib/rancher/k3s';
@@ -3117,6 +3135,12 @@ compose() { docker compose --project-name "$project" "$@"; }
 cd ${projectDirectory(host)} || ${onMissingDirectory}
 ${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
 `;
+}
+function runInProject(own, script, seconds) {
+    return own.connection.run(projectPreamble(own.host) + script, '', seconds);
+}
+function loadServiceScript(service) {
+    return `${(0,assets/* asset */.LY)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(service)}\n`;
 }
 function isMounted(container, definition) {
     if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT))
@@ -3369,7 +3393,7 @@ function parseEngine(valuesOf) {
         if (profile !== undefined)
             return describeFault('stopped', identifyEngine(profile, programs));
         return {
-            why: `the Docker context ${(0,remote_output/* firstLine */.T)(missingContext)} does not exist. Set ${SET_CONTEXT} to the node's context ("docker context ls")`,
+            why: `the Docker context ${(0,remote_output/* firstLine */.TM)(missingContext)} does not exist. Set ${SET_CONTEXT} to the node's context ("docker context ls")`,
         };
     }
     return describeFault(isHung ? 'hung' : 'stopped', findIntendedEngine(endpoints, programs, isHung));
@@ -3382,7 +3406,7 @@ function findFailingDesktop(error, endpoints, programs) {
     return engine?.product === 'Docker Desktop' ? engine : null;
 }
 function lastLineOf(output) {
-    return (0,remote_output/* firstLine */.T)(output.findLast((line) => line !== '') ?? '');
+    return (0,remote_output/* firstLine */.TM)(output.findLast((line) => line !== '') ?? '');
 }
 function parseEndpoint(line) {
     const match = /^(true|false) (\S+) (absent|present|runs|has-project) (\P{C}+)$/u.exec(line);
@@ -3541,7 +3565,7 @@ function parseProject(result) {
     const [configJson = '', configError = ''] = configOutput.split(/^project /m);
     const config = configJson.trim() === '' ? {} : JSON.parse(configJson);
     const lines = keyedLines.split('\n');
-    const valuesOf = (key) => lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1).trim());
+    const valuesOf = (key) => (0,remote_output/* valuesIn */.aC)(lines, key).map((value) => value.trim());
     const [missingDirectory] = valuesOf('missing');
     const containers = valuesOf('container').map((text) => readContainer(text, valuesOf('image')));
     const files = ROLE_FILES.flatMap((name) => valuesOf(name).map((text) => [name, text]));
@@ -3574,7 +3598,7 @@ function parseProject(result) {
 function explainComposeError(output) {
     if (/unknown flag: --project-name|'compose' is not a docker command|unknown command: docker compose/.test(output))
         return 'Docker finds no Compose plugin. Install it, or link it into ~/.docker/cli-plugins, so that "docker compose version" works over SSH';
-    return (0,remote_output/* firstLine */.T)(output) || null;
+    return (0,remote_output/* firstLine */.TM)(output) || null;
 }
 function byRole(all) {
     const find = (role) => all.find((each) => each?.role === role) ?? null;
@@ -3665,12 +3689,13 @@ var paths = __webpack_require__(37754);
 
 
 
+
 function composeCommand(host, project, ...args) {
     return commandInProject(host, '', [...fileOptions(host, project), ...args]);
 }
 function commandInProject(host, prefix, args) {
-    const directory = host.directory.startsWith('~/') ? `~/${(0,shlex/* quote */.hD)(host.directory.slice(2))}` : (0,shlex/* quote */.hD)(host.directory);
-    return `cd ${directory} && ${prefix}${(0,shlex/* join */.fj)([...(0,fleet/* dockerCommand */.Q2)(host), 'compose', '-p', host.composeProject, ...args])}`;
+    const compose = (0,shlex/* join */.fj)([...(0,fleet/* dockerCommand */.Q2)(host), 'compose', '-p', host.composeProject, ...args]);
+    return `${(0,quoting/* enterDirectory */._Y)(host.directory)} && ${prefix}${compose}`;
 }
 function fileOptions(host, { env }) {
     const needsFiles = host.composeFiles.length > 0 && variableIn(env, 'COMPOSE_FILE') === undefined;
@@ -3735,7 +3760,15 @@ function explainMissedNode(host, project) {
 
 // EXTERNAL MODULE: ./lib/state/observed/host.js
 var host = __webpack_require__(39162);
+;// CONCATENATED MODULE: ./lib/hosts/sha256.js
+
+function sha256(data) {
+    return (0,external_node_crypto_.createHash)('sha256').update(data).digest('hex');
+}
+
 ;// CONCATENATED MODULE: ./lib/hosts/probes/certificates.js
+
+
 
 const TRUSTED_CA = 'agent/server-ca.crt';
 const SERVER_CA = 'server/tls/server-ca.crt';
@@ -3768,19 +3801,16 @@ function bundlesIn(facts) {
 }
 function bundleIn(facts, path) {
     const authorities = readFile(facts, path, ({ publicKey, validFrom }) => ({
-        key: (0,external_node_crypto_.createHash)('sha256')
-            .update(publicKey.export({ type: 'spki', format: 'der' }))
-            .digest('hex'),
+        key: sha256(publicKey.export({ type: 'spki', format: 'der' })),
         issuedAt: Date.parse(validFrom),
     }));
     const [signer] = authorities;
     return signer && { keys: authorities.map(({ key }) => key), issuedAt: signer.issuedAt };
 }
 function readFile(facts, path, read) {
-    const prefix = `certificate ${path} `;
-    const lines = facts.split('\n').filter((line) => line.startsWith(prefix));
+    const encoded = (0,remote_output/* valuesIn */.aC)(facts.split('\n'), `certificate ${path}`);
     try {
-        return lines.map((line) => read(new external_node_crypto_.X509Certificate(Buffer.from(line.slice(prefix.length), 'base64'))));
+        return encoded.map((each) => read(new external_node_crypto_.X509Certificate(Buffer.from(each, 'base64'))));
     }
     catch {
         return [];
@@ -3808,7 +3838,6 @@ function parseNodeFacts(output) {
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/compose/probe.js
-
 
 
 
@@ -3854,18 +3883,16 @@ function buildProbeCommands({ container, readsDefinition, readsDatastore }) {
     return commands;
 }
 function volumeProbeScript(source, image, service) {
-    const select = image === null
-        ? `${(0,assets/* asset */.LY)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(service)}`
-        : `image=${(0,quoting/* quote */.hD)(image)}`;
+    const select = image === null ? loadServiceScript(service) : `image=${(0,quoting/* quote */.hD)(image)}\n`;
     const run = `docker run --rm --pull never --network none --user 0 --volume ${(0,quoting/* quote */.hD)(`${source}:${CONTAINER_DATA_DIR}:ro`)} --entrypoint /bin/sh "$image" -c ${(0,quoting/* quote */.hD)(DATASTORE_PROBE)}`;
     const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${(0,quoting/* quote */.hD)(source)} >/dev/null`;
-    return `{\n${select}\n${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
+    return `{\n${select}${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
 }
 function parseProbe(role, text) {
     const prefix = new RegExp(`^${role} (?:definition )?`);
     const lines = text.split('\n').flatMap((line) => (prefix.test(line) ? line.replace(prefix, '') : []));
     const processes = lines.filter((line) => line.startsWith('runs '));
-    const valuesOf = (key) => lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
+    const valuesOf = (key) => (0,remote_output/* valuesIn */.aC)(lines, key).map((value) => value.trim());
     const facts = lines.join('\n');
     const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
     const ageSeconds = uptimeSeconds - Number(valuesOf('started')[0]) / 100;
@@ -3895,16 +3922,15 @@ function parseProbe(role, text) {
     };
 }
 function hasDatastorePath(lines, path) {
-    const key = `copy ${path} `;
-    const copyOutput = lines.find((line) => line.startsWith(key))?.slice(key.length);
+    const [copyOutput] = (0,remote_output/* valuesIn */.aC)(lines, `copy ${path}`);
     if (copyOutput === undefined) {
         if (lines.includes('end'))
             return (0,known/* known */.eO)(lines.includes(`there ${path}`));
-        return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.T)(lines[0] ?? 'the container probe printed nothing'));
+        return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(lines[0] ?? 'the container probe printed nothing'));
     }
     if (copyOutput.startsWith(path.split('/').at(-1) ?? ''))
         return (0,known/* known */.eO)(true);
-    return /could not find|no such/i.test(copyOutput) ? (0,known/* known */.eO)(false) : (0,known/* unknown */.L5)((0,remote_output/* firstLine */.T)(copyOutput));
+    return /could not find|no such/i.test(copyOutput) ? (0,known/* known */.eO)(false) : (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(copyOutput));
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/compose/datastore.js
@@ -4386,34 +4412,8 @@ function withEntrypointDifference(observed, project) {
     return { ...observed, hasGuards: false, hasEarlierGuards: false, guardDifferences };
 }
 
-;// CONCATENATED MODULE: ./lib/hosts/data-directory/sqlite-backup.js
-
-
-
-
-const BACKUP_SECONDS = 900;
-function backUpScript(server, afterCopy = '', keepsEarlier = false) {
-    const copy = (0,quoting/* quote */.hD)((0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-copy.sh'));
-    return `datastore() { ${server.shell} -c ${copy} sh ${(0,quoting/* quote */.hD)(`${server.dataDir}/server`)} "$@"; }
-stop_k3s() { ${server.stop}; }
-is_stopped() { ${server.isStopped}; }
-${(0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-backup.sh', { START: server.start, EARLIER: keepsEarlier ? 'keep' : 'prune' })}${afterCopy}
-trap - EXIT\n`;
-}
-function toStepResult(result) {
-    const outcome = result.kind === 'done' ? step_result.OK : (0,step_result/* failed */.g)(`${describeFailure(result)}.`);
-    const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
-    return backup === undefined ? outcome : { ...outcome, backup };
-}
-
 // EXTERNAL MODULE: ./lib/state/observed/preflight-evidence.js
 var preflight_evidence = __webpack_require__(25551);
-;// CONCATENATED MODULE: ./lib/hosts/sha256.js
-
-function sha256(data) {
-    return (0,external_node_crypto_.createHash)('sha256').update(data).digest('hex');
-}
-
 ;// CONCATENATED MODULE: ./lib/hosts/probes/token-digest.js
 
 
@@ -4506,7 +4506,7 @@ function installedVersion(line) {
     return version === undefined || (0,k3s_version/* parseK3sVersion */.$t)(version) === null ? unexpected(line) : (0,known/* known */.eO)(version);
 }
 function unexpected(output) {
-    return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.T)(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
+    return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
 }
 const PORT_STATES = [
     ['open', /status=0 *$|server returned error|error getting response|bad header line|reset by peer/],
@@ -4632,13 +4632,13 @@ async function inspectStart(target, request) {
     return request.builds ? buildOrPull(target, project, service, request, found.value) : found;
 }
 async function buildOrPull(target, project, service, { step, progress }, before) {
-    const { host, connection, inspections } = target;
+    const { host, inspections } = target;
     const { image } = before;
     const subcommand = image.source;
     progress(`${subcommand === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${host.name}.`);
     const upgrade = describeUpgrade(host, project, step);
     const script = upgrade ? stageImageScript(upgrade, subcommand) : `compose ${subcommand} ${(0,quoting/* quote */.hD)(service)} >&2`;
-    const result = await connection.run(projectPreamble(host) + script, '', BUILD_SECONDS);
+    const result = await runInProject(target, script, BUILD_SECONDS);
     inspections?.memory.forget();
     if (result.kind !== 'done')
         return (0,known/* known */.eO)({ ...before, image: { ...image, error: describeFailure(result) } });
@@ -4648,17 +4648,16 @@ async function buildOrPull(target, project, service, { step, progress }, before)
         return (0,known/* unknown */.L5)(`the image ${image.name} does not exist after "docker compose ${subcommand}"`);
     return after;
 }
-async function inspectImage({ host, connection }, project, service, step, wantedVersions) {
+async function inspectImage(target, project, service, step, wantedVersions) {
+    const { host } = target;
     const fallbackImage = currentContainer(project)?.image ?? '';
     const upgrade = describeUpgrade(host, project, step);
-    const select = upgrade
-        ? selectImageScript(upgrade)
-        : `${(0,assets/* asset */.LY)('hosts/compose/image.sh')}load_service ${(0,quoting/* quote */.hD)(host.composeProject)} ${(0,quoting/* quote */.hD)(service)}\n`;
-    const script = `${projectPreamble(host)}${select}inspect_image ${(0,quoting/* quote */.hD)(fallbackImage)} ${(0,quoting/* quote */.hD)(SCRIPT_IN_IMAGE)}`;
-    const result = await connection.run(script, '', INSPECT_SECONDS);
+    const select = upgrade ? selectImageScript(upgrade) : loadServiceScript(service);
+    const inspect = `inspect_image ${(0,quoting/* quote */.hD)(fallbackImage)} ${(0,quoting/* quote */.hD)(SCRIPT_IN_IMAGE)}`;
+    const result = await runInProject(target, select + inspect, INSPECT_SECONDS);
     if (result.kind !== 'done')
         return (0,known/* unknown */.L5)(describeFailure(result));
-    const field = (key) => new RegExp(`^${key} (.*)$`, 'm').exec(result.stdout)?.[1] ?? '';
+    const field = (key) => (0,remote_output/* fieldIn */.CK)(result.stdout, key);
     const name = field('image');
     const source = field('source') === 'build' ? 'build' : 'pull';
     const exists = field('id') !== '';
@@ -4782,9 +4781,8 @@ function resolveSnapshotDir(dataDir, configured) {
     return external_node_path_.posix.resolve('/', dataDir, 'server', configured || 'db/snapshots');
 }
 function customSnapshotDir(dataDir, configured) {
-    return resolveSnapshotDir(dataDir, configured) === resolveSnapshotDir(dataDir)
-        ? undefined
-        : resolveSnapshotDir(dataDir, configured);
+    const directory = resolveSnapshotDir(dataDir, configured);
+    return directory === resolveSnapshotDir(dataDir) ? undefined : directory;
 }
 async function checkSnapshotDir({ host, connection, shell }, path) {
     if (path === undefined)
@@ -4841,15 +4839,13 @@ function parseDirectory(output) {
 
 
 
-
 const ANY_ADDRESS = ['', '*', '0.0.0.0', '::', '[::]'];
 const BINDING = / (\S*)[:.](\d+)(?:-(\d+))?(?:->[\d-]+\/tcp|$)/g;
 async function checkPublishedPorts({ host, connection }, project, role) {
     const definition = project.definitions[role];
     if (!definition?.publishesPorts)
         return [];
-    const load = `${(0,assets/* asset */.LY)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(definition.service)}\n`;
-    const script = projectPreamble(host) + load + (0,remote_script/* remoteScript */.m)('hosts/compose/published-ports.sh');
+    const script = projectPreamble(host) + loadServiceScript(definition.service) + (0,remote_script/* remoteScript */.m)('hosts/compose/published-ports.sh');
     const [json = '', ...users] = (await run(connection, script)).split('\n');
     const ports = JSON.parse(/\[.*]/.exec(json)?.[0] ?? '[]');
     return ports.flatMap((port) => {
@@ -4959,6 +4955,7 @@ const NO_LEFTOVER_KEYS = { paths: [], external: [], tokenFiles: [], kubeconfigs:
 
 
 
+
 const ADMIN_KUBECONFIG = '/etc/rancher/k3s/k3s.yaml';
 const LIST_SECONDS = 60;
 const PURGE_SECONDS = 600;
@@ -4973,7 +4970,7 @@ function parseKeys(result) {
     const lines = [...new Set(result.stdout.split('\n'))];
     if (!lines.includes('end'))
         return (0,known/* unknown */.L5)('the list of files is incomplete');
-    const pathsOf = (kind) => lines.flatMap((line) => (line.startsWith(`${kind} `) ? line.slice(kind.length + 1) : []));
+    const pathsOf = (kind) => (0,remote_output/* valuesIn */.aC)(lines, kind);
     return (0,known/* known */.eO)({
         paths: pathsOf('secret'),
         external: pathsOf('external'),
@@ -5014,7 +5011,7 @@ async function purgeKeys(own, confirmed, observed) {
     const result = await runOnServerFiles(own, project, confirmed);
     return result.kind === 'known' ? step_result.OK : (0,step_result/* failed */.g)(`${result.why}.`);
 }
-async function runOnServerFiles({ connection, host }, project, confirmed) {
+async function runOnServerFiles(own, project, confirmed) {
     const { server, agent } = project.containers;
     const error = project.dockerError ?? project.composeError;
     if (error !== null || agent === null)
@@ -5034,7 +5031,7 @@ async function runOnServerFiles({ connection, host }, project, confirmed) {
     const access = confirmed === null ? ':ro' : '';
     lines.push(`${enter} '${access}' ${(0,quoting/* quote */.hD)(agent.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
     const seconds = confirmed === null ? LIST_SECONDS : PURGE_SECONDS;
-    return parseKeys(await connection.run(projectPreamble(host) + purge_keys_FUNCTIONS + lines.join('\n'), '', seconds));
+    return parseKeys(await runInProject(own, purge_keys_FUNCTIONS + lines.join('\n'), seconds));
 }
 
 // EXTERNAL MODULE: ./lib/state/recovery/request.js
@@ -5045,7 +5042,7 @@ var logs = __webpack_require__(1952);
 const HEADER = { id: 0, flags: 8, end: 16 };
 const META = { magic: 16, version: 20, pageSize: 24, root: 32, pages: 56, transaction: 64, checksum: 72, end: 80 };
 const MAGIC = 0xed0cdaed;
-const bbolt_VERSION = 2;
+const VERSION = 2;
 const [BRANCH, LEAF] = [1, 2];
 function isCorruptDatabase(samples, fileBytes) {
     const [latest] = samples
@@ -5061,7 +5058,7 @@ function parseMeta({ position, page, root }) {
     const uint32 = (offset) => meta.getUint32(offset, isLittleEndian);
     const uint64 = (offset) => meta.getBigUint64(offset, isLittleEndian);
     const isValid = uint32(META.magic) === MAGIC &&
-        uint32(META.version) === bbolt_VERSION &&
+        uint32(META.version) === VERSION &&
         uint64(META.checksum) === fnv1a(page.subarray(META.magic, META.checksum));
     if (!isValid || ![0, uint32(META.pageSize)].includes(position))
         return null;
@@ -5089,6 +5086,7 @@ function fnv1a(bytes) {
 
 
 
+
 const DATASTORE_SCRIPT = 'recover-datastore.sh';
 const RESET_JOB = 'fleet-role-reset';
 const GRACE_SECONDS = 120;
@@ -5105,7 +5103,7 @@ const WAL_BYTES = 128_000_000;
 function parseInspection(result) {
     if (result.kind !== 'done')
         return (0,known/* unknown */.L5)(describeFailure(result));
-    const all = (key) => result.stdout.split('\n').flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length + 1) : []));
+    const all = (key) => (0,remote_output/* valuesIn */.aC)(result.stdout.split('\n'), key);
     const field = (key) => all(key)[0] ?? '';
     const source = ['intact', 'missing', 'damaged'].find((each) => each === field('source'));
     const token = ['matches', 'differs', 'missing'].find((each) => each === field('token'));
@@ -5181,9 +5179,6 @@ async function findServer(own) {
         return (0,known/* unknown */.L5)(`the service ${definition.service} has no named volume or bind mount for ${CONTAINER_DATA_DIR}`);
     return (0,known/* known */.eO)({ service: definition.service, container });
 }
-function runScript({ connection, host }, script, seconds) {
-    return connection.run(projectPreamble(host) + script, '', seconds);
-}
 function shellIn({ service }, options = '--rm', files = '') {
     return `compose ${files} run ${options} --no-deps -T --entrypoint /bin/sh ${(0,quoting/* quote */.hD)(service)}`;
 }
@@ -5191,14 +5186,15 @@ async function inspectDatastore(own, query) {
     const server = await findServer(own);
     if (server.kind === 'unknown')
         return server;
-    return parseInspection(await runScript(own, `${shellIn(server.value)} ${inspectArguments(CONTAINER_DATA_DIR, query)}`, query.timeoutSeconds));
+    const script = `${shellIn(server.value)} ${inspectArguments(CONTAINER_DATA_DIR, query)}`;
+    return parseInspection(await runInProject(own, script, query.timeoutSeconds));
 }
 async function changeDatastore(own, step) {
     const found = await findServer(own).catch(asUnknown);
     if (found.kind === 'unknown')
         return (0,step_result/* failed */.g)(`The datastore cannot be reached: ${found.why}.`);
     const server = found.value;
-    const run = async (script) => datastoreResult(await runScript(own, script, step.timeoutSeconds + GRACE_SECONDS));
+    const run = async (script) => datastoreResult(await runInProject(own, script, step.timeoutSeconds + GRACE_SECONDS));
     if (isUp(server.container))
         return (0,step_result/* failed */.g)(`The container ${server.container.name} is still running. Stop it, then retry.`);
     if (step.action !== 'reset-cluster') {
@@ -5208,7 +5204,7 @@ async function changeDatastore(own, step) {
         return run(`${endReset}${remove}\n${shellIn(server, `--name ${copy}`)} ${copyArguments(CONTAINER_DATA_DIR, step)}\nstatus=$?\n${remove}\nexit $status`);
     }
     const format = '[{{json .Config.Entrypoint}},{{json .Config.Cmd}}]';
-    const inspected = await runScript(own, `docker inspect --format '${format}' ${server.container.id}`, 60);
+    const inspected = await runInProject(own, `docker inspect --format '${format}' ${server.container.id}`, 60);
     if (inspected.kind !== 'done')
         return datastoreResult(inspected);
     const entrypointAndCommand = JSON.parse(inspected.stdout);
@@ -5239,6 +5235,19 @@ function resetScript(server, command, { id, timeoutSeconds }) {
 
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
+;// CONCATENATED MODULE: ./lib/hosts/data-directory/sqlite-backup.js
+
+
+const BACKUP_SECONDS = 900;
+function backUpScript(server, afterCopy = '', keepsEarlier = false) {
+    const copy = (0,quoting/* quote */.hD)((0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-copy.sh'));
+    return `datastore() { ${server.shell} -c ${copy} sh ${(0,quoting/* quote */.hD)(`${server.dataDir}/server`)} "$@"; }
+stop_k3s() { ${server.stop}; }
+is_stopped() { ${server.isStopped}; }
+${(0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-backup.sh', { START: server.start, EARLIER: keepsEarlier ? 'keep' : 'prune' })}${afterCopy}
+trap - EXIT\n`;
+}
+
 ;// CONCATENATED MODULE: ./lib/hosts/pods/pod-processes.js
 
 const K3S_CONTAINERD = '/run/k3s/containerd/containerd.sock';
@@ -5513,6 +5522,7 @@ var sentences = __webpack_require__(69549);
 
 
 
+
 const SECONDS = { list: 60, 'measure-briefly': 60, measure: 900 };
 const PROBE_PATHS = (0,remote_script/* remoteScript */.m)('hosts/compose/probe-paths.sh');
 const NO_RECORDS = (0,known/* known */.eO)(() => []);
@@ -5531,14 +5541,14 @@ async function readLayout(own, role, isRestart = false) {
     }
     return (0,known/* known */.eO)({ project, change, container: places && { ...places, image: node.image, imageName: node.imageName } });
 }
-async function readRecords({ connection, host }, script, seconds) {
-    const result = await connection.run(projectPreamble(host) + script, '', seconds);
+async function readRecords(own, script, seconds) {
+    const result = await runInProject(own, script, seconds);
     if (result.kind !== 'done')
         return (0,known/* unknown */.L5)(describeFailure(result));
     const records = result.stdout.split('\0');
     if (!records.includes('end '))
         return (0,known/* unknown */.L5)('the listing is incomplete');
-    return (0,known/* known */.eO)((key) => records.flatMap((each) => (each.startsWith(`${key} `) ? each.slice(key.length + 1) : [])));
+    return (0,known/* known */.eO)((key) => (0,remote_output/* valuesIn */.aC)(records, key));
 }
 async function readStorage(own, container, operation) {
     const { to } = container;
@@ -5729,18 +5739,17 @@ async function withContainer(own, role, work, mayCreate = true) {
 function job(container, operation) {
     return `${JOB_FUNCTIONS}run_job ${runArguments(container, operation)}\n`;
 }
-async function copy_to_new_role_run({ connection, host }, container, script, seconds = COPY_SECONDS) {
-    const result = await connection.run(projectPreamble(host) + script, '', seconds);
+async function copy_to_new_role_run(own, container, script, seconds = COPY_SECONDS) {
+    const result = await runInProject(own, script, seconds);
     if (result.kind === 'done')
         return /^published$/m.test(result.stdout) ? step_result.OK : step_result/* IDLE */.n;
     const fix = result.kind === 'exited' && result.code === NO_SPACE
-        ? `Free some space, then run this again. To delete the copies that were set aside, run "${reclaimCommand(host, container)}" there`
+        ? `Free some space, then run this again. To delete the copies that were set aside, run "${reclaimCommand(own.host, container)}" there`
         : 'Fix that, then run this again';
     return notCopied(`${describeFailure(result)}. ${fix}`);
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/compose/runtime.js
-
 
 
 
@@ -5779,14 +5788,14 @@ const compose = {
             case 'write-identity': {
                 const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
                 const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity };
-                return runInProject(own, writeRoleFilesScript(files) + recordServers);
+                return runStep(own, writeRoleFilesScript(files) + recordServers);
             }
             case 'mark-recovery':
             case 'unmark-recovery':
             case 'record-recovery': {
                 const { name, text } = buildRecoveryFile(step);
                 const sync = text === null ? 'sync fleet-role.d' : `sync fleet-role.d fleet-role.d/${name}`;
-                return runInProject(own, writeRoleFilesScript({ [name]: text }) + sync);
+                return runStep(own, writeRoleFilesScript({ [name]: text }) + sync);
             }
             case 'back-up-datastore':
             case 'reset-cluster':
@@ -5809,14 +5818,14 @@ async function inspectAndExecute(own, step, observed, template) {
     let project = await inspectProject(own);
     const upgrade = changesGuards ? upgradeScript(project) : '';
     if (upgrade !== '') {
-        const upgraded = await runInProject(own, upgrade);
+        const upgraded = await runStep(own, upgrade);
         if (!upgraded.ok)
             return upgraded;
         project = await inspectProject(own);
     }
     const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
     const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
-    const result = 'script' in work ? await runInProject(own, work.script, work.seconds) : work.result;
+    const result = 'script' in work ? await runStep(own, work.script, work.seconds) : work.result;
     if (!result.ok || step.action !== 'prepare-service')
         return result;
     const keepsDatastore = step.role === 'server' && (0,known/* valueOr */.dd)(observed.datastore, null) !== 'none';
@@ -5836,7 +5845,7 @@ async function writeRole(own, role, observed) {
             return carried;
     }
     const removeHolderFile = writeRoleFilesScript({ [HOLDER_FILE]: null });
-    return runInProject(own, roleFileScript(own.host, role) + removeHolderFile + readBackScript(role, observed), 120);
+    return runStep(own, roleFileScript(own.host, role) + removeHolderFile + readBackScript(role, observed), 120);
 }
 function roleFileScript(host, role) {
     const servers = role === null ? null : declaredNames(host).join(' ');
@@ -5848,8 +5857,8 @@ function readBackScript(role, { services }) {
         return '';
     return `${(0,assets/* asset */.LY)('hosts/compose/role-read-back.sh')}await_role ${(0,quoting/* quote */.hD)(service.name)} ${(0,quoting/* quote */.hD)(role)}`;
 }
-async function runInProject({ connection, host }, script, seconds = 60) {
-    return toStepResult(await connection.run(projectPreamble(host) + script, '', seconds));
+async function runStep(own, script, seconds = 60) {
+    return toStepResult(await runInProject(own, script, seconds));
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/compose/entrypoint.js
@@ -5875,7 +5884,7 @@ const composeWithEntrypoint = {
         const project = await inspectProject({ connection, host });
         const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
         const script = isWanted ? installScript(project) : restoreScript(project);
-        const installed = await connection.run(projectPreamble(host) + FILE_FUNCTIONS + script, '', 60);
+        const installed = await runInProject(own, FILE_FUNCTIONS + script, 60);
         return installed.kind === 'done'
             ? step_result.OK
             : (0,step_result/* failed */.g)(`The entrypoint could not be replaced: ${describeFailure(installed)}.`);
@@ -5995,7 +6004,8 @@ async function isOwnMachine(connection) {
     if (markers.length === 0)
         return (0,known/* unknown */.L5)('/tmp is not writable where fleet-role runs');
     try {
-        const result = await connection.run((0,remote_script/* remoteScript */.m)('hosts/probes/own-machine.sh'), markers.join('\n'), MARKER_SECONDS);
+        const script = (0,remote_script/* remoteScript */.m)('hosts/probes/own-machine.sh');
+        const result = await connection.run(script, markers.join('\n'), MARKER_SECONDS);
         return result.kind === 'done' ? (0,known/* known */.eO)(result.stdout.trim() !== '') : (0,known/* unknown */.L5)(describeFailure(result));
     }
     finally {
@@ -6107,6 +6117,7 @@ var metrics = __webpack_require__(76393);
 
 
 
+
 const PROBE_SECONDS = 40;
 const etcd_status_SCRIPT = ETCD_FUNCTIONS + (0,remote_script/* remoteScript */.m)('hosts/probes/etcd-status.sh');
 async function readEtcdStatus({ connection, execPrefix, dataDir, }) {
@@ -6117,7 +6128,7 @@ async function readEtcdStatus({ connection, execPrefix, dataDir, }) {
         return { metrics: failure, health: failure, bytes: null };
     }
     const value = (name) => (0,metrics/* metricValue */.a3)(result.stdout, `${name} `);
-    const health = etcdHealth((key) => new RegExp(`^${key} (.*)$`, 'm').exec(result.stdout)?.[1] ?? '');
+    const health = etcdHealth((key) => (0,remote_output/* fieldIn */.CK)(result.stdout, key));
     const [hasLeader, isLeader] = [value('etcd_server_has_leader'), value('etcd_server_is_leader')];
     const kibibytes = value('kibibytes');
     const quota = value('etcd_server_quota_backend_bytes');
@@ -6149,6 +6160,7 @@ function parseReceivedBytes(metrics) {
 
 
 
+
 const join_urls_PROBE_SECONDS = 40;
 const RESOLVED = /^\S+(?= +STREAM)|(?<=^Name:[\s\S]*^Address(?: \d+)?:\s+)\S+/gm;
 const NO_READY_API = /Unable to connect to the server|connection to the server|Error from server|logged in to the server/;
@@ -6161,7 +6173,7 @@ async function reachUrl({ connection, execPrefix }, url) {
     const result = await connection.run(command.map(quoting/* quote */.hD).join(' '), '', join_urls_PROBE_SECONDS);
     if (result.kind !== 'done')
         return { answers: (0,known/* unknown */.L5)(describeFailure(result)), addresses: [] };
-    const state = portState(/^port-0 (.*)$/m.exec(result.stdout)?.[1] ?? '');
+    const state = portState((0,remote_output/* fieldIn */.CK)(result.stdout, 'port-0'));
     return {
         answers: state.kind === 'known' ? (0,known/* known */.eO)(state.value === 'open') : state,
         addresses: result.stdout.match(RESOLVED) ?? [],
@@ -8546,7 +8558,7 @@ async function watchUnit(seconds, check) {
 }
 async function startError({ connection, host }, unit, problem) {
     const [line = ''] = await (0,logs/* readLog */.x6)(connection, host, unit, 1);
-    const output = (0,remote_output/* firstLine */.T)(line);
+    const output = (0,remote_output/* firstLine */.TM)(line);
     return new HostError(`${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run ${(0,quoting/* quoteWords */.AD)('journalctl', '-u', unit)} for details.`);
 }
 function throwIfStartedSince(machine, role, observed) {
@@ -8712,6 +8724,7 @@ async function loadAndDownload(url, options) {
 
 
 
+
 const UPLOADS = '/var/tmp';
 const UNPACKED_RATIO = 4;
 const HASH_SECONDS = 300;
@@ -8727,7 +8740,7 @@ async function inspectBinary(installation, request) {
     const target = request.step.action === 'restart-service' ? request.step.version : undefined;
     const version = target === undefined ? '' : (0,k3s_version/* releaseOf */.l7)(target);
     const output = await callFunction(installation, version, 'inspect', installation.dataDir);
-    const field = (key) => new RegExp(`^${key} (.*)$`, 'm').exec(output)?.[1] ?? '';
+    const field = (key) => (0,remote_output/* fieldIn */.CK)(output, key);
     const installed = installedVersion(field('installed'));
     const isInstalled = (0,known/* valueOr */.dd)(installed, null) === version;
     const found = {
@@ -9293,7 +9306,7 @@ async function withConfidentialOutput(context, command) {
 
 /***/ }),
 
-/***/ 84138:
+/***/ 86146:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -9310,17 +9323,8 @@ __webpack_require__.d(__webpack_exports__, {
 var merge_effect = __webpack_require__(47260);
 // EXTERNAL MODULE: ./lib/github/urls.js
 var urls = __webpack_require__(72401);
-;// CONCATENATED MODULE: ./lib/github/workflow-access.js
-function readWorkflowAccess(env, { sshPrivateKey }) {
-    const tail = /^fleet-role(-[a-z\d-]+)(?: nightly)?$/.exec(env.GITHUB_WORKFLOW ?? '')?.[1] ?? '';
-    const suffix = tail.replaceAll('-', '_').toUpperCase();
-    return {
-        hasKey: sshPrivateKey !== null,
-        keySecret: `FLEET_SSH_KEY${suffix}`,
-        knownHostsVariable: `FLEET_KNOWN_HOSTS${suffix}`,
-    };
-}
-
+// EXTERNAL MODULE: ./lib/github/workflow-access.js
+var workflow_access = __webpack_require__(50381);
 // EXTERNAL MODULE: ./lib/fleet/addresses.js
 var addresses = __webpack_require__(59060);
 // EXTERNAL MODULE: ./lib/fleet/variables.js
@@ -10261,7 +10265,7 @@ function createIntent(settings, run, io) {
         forceUnreachable: settings.forceUnreachable,
         allowRollback: settings.allowRollback,
         isDryRun: settings.dryRun || command_properties/* COMMANDS */.Lo[run.mode].report === 'proposal',
-        workflow: io.workstation === undefined ? readWorkflowAccess(io.env, settings) : undefined,
+        workflow: io.workstation === undefined ? (0,workflow_access/* readWorkflowAccess */.q)(io.env, settings) : undefined,
         relation: 'none',
         runsOn: [],
     };
@@ -10323,13 +10327,20 @@ var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-policy.js
-const NODE_OPERATION = {
+const APPLY = {
     runsPreflight: true,
     needsConfirmation: true,
+    recordsPendingWork: true,
+    reusesAnswers: true,
+    recordsOutcome: true,
+    describesNodes: true,
+    afterFailure: 'rolls-back',
+};
+const NODE_OPERATION = {
+    ...APPLY,
     recordsPendingWork: false,
     reusesAnswers: false,
     recordsOutcome: false,
-    describesNodes: true,
     afterFailure: 'halts',
 };
 const ROLLBACK = {
@@ -10342,56 +10353,16 @@ const ROLLBACK = {
     afterFailure: 'ends',
 };
 const RUN_POLICIES = {
-    apply: {
-        runsPreflight: true,
-        needsConfirmation: true,
-        recordsPendingWork: true,
-        reusesAnswers: true,
-        recordsOutcome: true,
-        describesNodes: true,
-        afterFailure: 'rolls-back',
-    },
-    rejoin: {
-        runsPreflight: true,
-        needsConfirmation: true,
-        recordsPendingWork: true,
-        reusesAnswers: true,
-        recordsOutcome: true,
-        describesNodes: true,
-        afterFailure: 'ends',
-    },
-    disable: {
-        runsPreflight: true,
-        needsConfirmation: true,
-        recordsPendingWork: false,
-        reusesAnswers: false,
-        recordsOutcome: true,
-        describesNodes: true,
-        afterFailure: 'ends',
-    },
+    apply: APPLY,
+    rejoin: { ...APPLY, afterFailure: 'ends' },
+    disable: { ...APPLY, recordsPendingWork: false, reusesAnswers: false, afterFailure: 'ends' },
     rollback: ROLLBACK,
     'upgrade-rollback': ROLLBACK,
-    recovery: {
-        runsPreflight: false,
-        needsConfirmation: true,
-        recordsPendingWork: false,
-        reusesAnswers: false,
-        recordsOutcome: false,
-        describesNodes: false,
-        afterFailure: 'waits',
-    },
+    recovery: { ...ROLLBACK, needsConfirmation: true, afterFailure: 'waits' },
     maintenance: NODE_OPERATION,
     drain: NODE_OPERATION,
     uncordon: NODE_OPERATION,
-    drift: {
-        runsPreflight: false,
-        needsConfirmation: true,
-        recordsPendingWork: false,
-        reusesAnswers: false,
-        recordsOutcome: false,
-        describesNodes: false,
-        afterFailure: 'ends',
-    },
+    drift: { ...ROLLBACK, needsConfirmation: true },
 };
 
 // EXTERNAL MODULE: ./lib/text/lists.js
@@ -10464,8 +10435,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/commands/execution/clients.js + 123 modules
-var clients = __webpack_require__(88856);
+// EXTERNAL MODULE: ./lib/commands/execution/clients.js + 122 modules
+var clients = __webpack_require__(9449);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var operations_remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
@@ -10502,13 +10473,9 @@ function describeReconnect(host, before) {
     const cause = `Its address has changed: its Node now reports ${added.join(', ')}.`;
     return `${cause} Restore the old address, or correct its ansible_host.`;
 }
-function describeEngineRepair(host, _before, facts) {
-    const found = (0,access/* engineDown */.ZB)(facts, host);
-    return found === null ? '' : (0,operations_advice/* inlineCommands */.i5)(found.fix).message;
-}
 const WAIT_CAUSES = {
     unreachable: { replaceFix: describeReconnect },
-    'engine-down': { replaceFix: describeEngineRepair },
+    'engine-down': { detect: access/* engineDown */.ZB },
     'taken-down': {},
     'services-unknown': {},
     'wrong-machine': {},
@@ -10526,7 +10493,7 @@ function explainTimeout(facts, before, names) {
         const found = (0,conditions/* detectFirstOnHost */.pZ)((0,conditions/* listRows */.qs)(WAIT_CAUSES), facts, host);
         if (found === null)
             return [];
-        const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host, facts);
+        const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host);
         return fix === undefined ? (0,operations_advice/* inlineCommands */.i5)((0,finding/* findingToAdvice */.hr)(found)).message : `${found.cause} ${fix}`;
     });
     if (causes.length > 0)
@@ -10557,6 +10524,8 @@ var step_properties = __webpack_require__(33378);
 var plan_steps = __webpack_require__(16580);
 // EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
 var rewind = __webpack_require__(97860);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
+var roll_back = __webpack_require__(64738);
 // EXTERNAL MODULE: ./lib/preflight/scope.js + 2 modules
 var preflight_scope = __webpack_require__(94080);
 // EXTERNAL MODULE: ./lib/system/running-time.js
@@ -10771,8 +10740,8 @@ class RunLock {
     }
 }
 
-// EXTERNAL MODULE: ./lib/reconcile/observe/observe-cluster.js + 5 modules
-var observe_cluster = __webpack_require__(28362);
+// EXTERNAL MODULE: ./lib/reconcile/observe/observe-cluster.js + 4 modules
+var observe_cluster = __webpack_require__(22824);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/idle-agents.js
 
 
@@ -10780,14 +10749,14 @@ function listIdleAgents(facts, steps) {
     const host = facts.host(steps[0]?.host ?? '');
     if (host === undefined || steps.some((step) => step.host !== host.name || step.action === 'end-maintenance'))
         return new Set();
-    const isRollout = isAgent(host) && (host.pendingActivation !== null || host.node?.beforeRestart !== undefined);
+    const isRollout = staysAgent(host) && (host.pendingActivation !== null || host.node?.beforeRestart !== undefined);
     if (!isRollout && facts.state.intent.maintenance === undefined)
         return new Set();
     const previous = facts.state.observed.done.findLast(step_properties/* restartsService */.qM);
-    const others = facts.hosts.filter((each) => each !== host && each.name !== previous?.host && isAgent(each));
+    const others = facts.hosts.filter((each) => each !== host && each.name !== previous?.host && staysAgent(each));
     return new Set((0,lists/* namesOf */.eZ)(others.filter((each) => (each.current !== null) === (each.node?.ready === true))));
 }
-function isAgent({ desiredRole, isMember }) {
+function staysAgent({ desiredRole, isMember }) {
     return desiredRole === 'agent' && !isMember;
 }
 
@@ -11509,12 +11478,8 @@ class StepTracker {
     }
 }
 function isSameStep(one, other) {
-    return (one.action === other.action &&
-        one.host === other.host &&
-        JSON.stringify(roleOf(one)) === JSON.stringify(roleOf(other)));
-}
-function roleOf(step) {
-    return 'role' in step ? step.role : null;
+    const roleOf = (step) => ('role' in step ? step.role : null);
+    return one.action === other.action && one.host === other.host && roleOf(one) === roleOf(other);
 }
 
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/cluster-run.js
@@ -11630,21 +11595,17 @@ async function withCheckpoints(step, host, context, execute) {
         return execute();
     if ((0,step_properties/* restartsService */.qM)(step))
         return restartWithCheckpoints(step, host, record, context, execute);
-    if ((0,step_properties/* expectsRunningService */.fk)(step))
-        return markLateOnFailure(host, record, context, execute);
-    return execute();
-}
-async function markLateOnFailure(host, record, context, execute) {
     const result = await execute();
-    if (result.ok || isInterrupted(context) || record.active === null)
-        return result;
-    await storeMaintenance({ ...record, active: { ...record.active, isLate: true } }, host, context);
+    const isLate = !result.ok && (0,step_properties/* expectsRunningService */.fk)(step) && !isInterrupted(context);
+    if (isLate && record.active !== null)
+        await storeMaintenance({ ...record, active: { ...record.active, isLate } }, host, context);
     return result;
 }
 async function restartWithCheckpoints(step, host, record, context, execute) {
     const { facts, clients } = context;
     const checkpoint = (active) => storeMaintenance({ ...record, active }, host, context);
-    const reachesKubelet = await clients.cluster.reachesKubelet(apiServersFor(facts, host.name), host.host.nodeName ?? '');
+    const servers = apiServersFor(facts, host.name);
+    const reachesKubelet = await clients.cluster.reachesKubelet(servers, host.host.nodeName ?? '');
     const before = { reachesKubelet, ...(0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host) };
     const timeoutSeconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
     const stored = await checkpoint({ ...before, deadline: clients.clock() + timeoutSeconds * 1000 });
@@ -11677,8 +11638,7 @@ async function beginWatch(step, { name, host }, { facts, clients }) {
 }
 async function classifyFailedRestart(before, hasTimedOut, { host, name }, { facts, clients }) {
     const observed = await clients.hosts.observe(host);
-    const services = observed.kind === 'reached' ? (0,known/* valueOr */.dd)(observed.services, null) : null;
-    const service = services?.[host.role];
+    const service = observed.kind === 'reached' ? (0,known/* valueOr */.dd)(observed.services, null)?.[host.role] : undefined;
     const isServiceUnreadable = service === undefined;
     if (isServiceUnreadable || hasTimedOut)
         return { ...before, isLate: true };
@@ -11788,7 +11748,7 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 async function executeStep(step, context) {
-    const host = context.facts.hosts.find(({ name }) => name === step.host);
+    const host = context.facts.host(step.host);
     if (host === undefined)
         throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
     const recorded = await recordBaselineIfNotDrained(step, host, context);
@@ -11845,13 +11805,15 @@ async function executeOnHost(step, host, context) {
     const verified = await (0,certificate_names/* verifyBeforeJoining */.FI)(facts, step, clients);
     if (!verified.ok)
         return verified;
-    if (step.action === 'restart-service' && step.replacesFailed)
-        await stageRelease(step, host.host, clients);
-    const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
+    if (step.action === 'restart-service' && step.replacesFailed) {
+        const progress = (text) => clients.onWait?.(text);
+        await clients.hosts.inspectStart(host.host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
+    }
+    const template = 'like' in step ? facts.host(step.like ?? '')?.host : null;
     if (context.hasSlept())
         return (0,step_result/* failed */.g)('This machine slept before the step began. Run this again.');
     observations.delete(step.host);
-    const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template?.host ?? null);
+    const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template ?? null);
     if (result.backup !== undefined)
         noteBackup(step.host, result.backup, context);
     if (!result.ok)
@@ -11861,10 +11823,6 @@ async function executeOnHost(step, host, context) {
     if (step.action === 'carry-volumes' && !result.wasIdle)
         context.notes.push(describeCopiedVolumes(step));
     return result;
-}
-async function stageRelease(step, host, clients) {
-    const progress = (text) => clients.onWait?.(text);
-    await clients.hosts.inspectStart(host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
 }
 function sparingWayBack(facts, step) {
     if (step.action !== 'restart-service' || !(step.version || step.backsUp))
@@ -12110,7 +12068,7 @@ function reportProgress(run) {
     const steps = run.steps.listAll();
     run.options.progress(assemblePlan(run, run.view.cachedOutline(steps), steps, []));
 }
-function buildFinalPlan(run) {
+function buildFinalPlan(run, failedUpgrade) {
     const { view, outcome, givenUp } = run;
     const { failedHosts } = outcome;
     const isAboutFailedHosts = ({ hosts }) => hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
@@ -12118,7 +12076,9 @@ function buildFinalPlan(run) {
     const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
     const plan = assemblePlan(run, view.computeOutline(steps), steps, (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(view.state, refusals));
     const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
-    return (0,failed_upgrade/* withFailedUpgrade */.E)({ ...plan, health }, view.start.facts, view.facts(), run.backups.at(-1), failedHosts);
+    if (failedUpgrade === null)
+        return { ...plan, health };
+    return (0,failed_upgrade/* withFailedUpgrade */.E)({ ...plan, health }, failedUpgrade, view.start.facts, view.facts(), run.backups.at(-1));
 }
 function assemblePlan(run, outline, steps, refusals) {
     const plan = { ...run.steps.remaining, ...outline, steps, refusals, notes: collectNotes(run) };
@@ -12134,10 +12094,8 @@ function collectNotes({ steps, view, notes }) {
     ];
 }
 
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
-var next_steps = __webpack_require__(27018);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
-var roll_back = __webpack_require__(64738);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 11 modules
+var next_steps = __webpack_require__(8456);
 // EXTERNAL MODULE: ./lib/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(73165);
 // EXTERNAL MODULE: ./lib/state/observed/last-applied-record.js
@@ -12198,7 +12156,6 @@ function adviseOnDivergence() {
 
 
 
-
 async function recordOutcome(run) {
     const { outcome, view } = run;
     if (outcome.ending === 'finished')
@@ -12229,36 +12186,30 @@ async function checkReplicationAfterReset({ view, outcome, options }) {
     if (!verified.ok)
         outcome.fail({ kind: 'diverged', reason: `${verified.reason} ${adviseOnDivergence()}` });
 }
-async function recordRestore({ view, outcome, options }) {
-    const facts = view.facts();
+async function recordRestore(run) {
+    const facts = run.view.facts();
     if (facts.state.intent.recovery === undefined || !facts.members.recoveries.isRestoreUnfinished)
         return;
-    const result = await replaceRestoredRecord(facts, options.cluster);
-    if (!result.ok)
-        outcome.fail({ kind: 'not-recorded', reason: `Could not replace the restored apply record: ${result.reason}` });
+    const result = await replaceRestoredRecord(facts, run.options.cluster);
+    failUnlessWritten(run, result, 'replace the restored apply record');
 }
-async function recordHaltedUpgrade(run) {
-    const { view, lock, outcome, options } = run;
+async function recordHaltedUpgrade(run, upgrade) {
+    const { view, lock, options } = run;
     const facts = view.facts();
+    if (!lock.isHeld || !facts.members.isApiUp)
+        return;
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
-    const failed = findFailedRelease(run);
-    if (!lock.isHeld || failed === null || !facts.members.isApiUp || !(await lock.verifyOrAbort()).ok)
+    const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
+    const failedLater = record?.active === null && (0,progress/* findFailedNode */.zu)(facts) ? record.target : null;
+    const failed = failedInRepair ?? failedLater;
+    if (failed === null || !(await lock.verifyOrAbort()).ok)
         return;
     const haltedUpgrade = (0,progress/* formatHalted */.eW)(facts, failed);
     const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, { haltedUpgrade });
-    if (!result.ok)
-        outcome.fail({ kind: 'not-recorded', reason: `Could not record the failed upgrade: ${result.reason}` });
-}
-function findFailedRelease({ view, steps, outcome }) {
-    const [start, now] = [view.start.facts, view.facts()];
-    const repair = start.state.intent.maintenance ? null : (0,roll_back/* findUnfinishedUpgrade */.x8)(start, now, steps.started);
-    if (repair && outcome.failedHosts.includes(repair.host) && !(0,roll_back/* isRepairBackwards */._$)(start, repair))
-        return repair.release;
-    const record = (0,maintenance_progress/* currentMaintenance */.hy)(now);
-    return record?.active === null && (0,progress/* findFailedNode */.zu)(now) !== undefined ? record.target : null;
+    failUnlessWritten(run, result, 'record the failed upgrade');
 }
 async function recordPendingWork(run, pending) {
-    const { view, lock, observer, outcome, options } = run;
+    const { view, lock, observer, options } = run;
     const facts = view.facts();
     const keepsPendingWork = facts.isAdopted && view.policy.recordsPendingWork;
     if (!lock.isHeld || !keepsPendingWork || (0,last_applied_record/* isSameWork */.cq)(pending, (0,deferred_work/* storedWork */.RD)(facts)))
@@ -12267,13 +12218,12 @@ async function recordPendingWork(run, pending) {
     if (!held.ok)
         return false;
     observer.noteRecordWrite();
-    const result = await options.cluster.recordPending(view.facts().members.apiServers, pending);
-    if (!result.ok)
-        outcome.fail({ kind: 'not-recorded', reason: `Could not record the change in progress: ${result.reason}` });
+    const result = await options.cluster.recordPending(facts.members.apiServers, pending);
+    failUnlessWritten(run, result, 'record the change in progress');
     return result.ok;
 }
 async function recordCommit(run) {
-    const { view, lock, outcome, options } = run;
+    const { view, lock, options } = run;
     const facts = view.facts();
     const { members, state } = facts;
     if (members.apiServers.length === 0 || !(0,next_steps/* isConverged */.M)(view.state))
@@ -12296,9 +12246,12 @@ async function recordCommit(run) {
     const held = await lock.verifyOrAbort();
     if (!held.ok)
         return;
-    const result = await options.cluster.record(view.facts().members.apiServers, isEnabled, pending);
+    const result = await options.cluster.record(facts.members.apiServers, isEnabled, pending);
+    failUnlessWritten(run, result, 'record the applied commit');
+}
+function failUnlessWritten({ outcome }, result, attempt) {
     if (!result.ok)
-        outcome.fail({ kind: 'not-recorded', reason: `Could not record the applied commit: ${result.reason}` });
+        outcome.fail({ kind: 'not-recorded', reason: `Could not ${attempt}: ${result.reason}` });
 }
 
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/execute-batch.js
@@ -12400,7 +12353,7 @@ async function executeStepsOfHost(run, batch, host, steps) {
                 continue;
             break;
         }
-        batch.done.push({ action: step.action, host });
+        batch.done.push(step);
     }
     batch.observations.delete(host);
 }
@@ -12481,20 +12434,19 @@ function handleFailure({ view, givenUp, outcome, options }, batch, step, reason)
 
 
 
+
 function listRunningAgents({ view }) {
-    const agents = view.facts().hosts.filter(({ runningRole }) => runningRole === 'agent');
-    return agents.map(({ name }) => name);
+    return (0,lists/* namesOf */.eZ)(view.facts().hosts.filter(({ runningRole }) => runningRole === 'agent'));
 }
-function failUpgradeIfDown({ view, outcome, steps }) {
+function failIfDown({ view, outcome, steps }, upgrade) {
     const facts = view.facts();
-    const upgrade = (0,roll_back/* findUnfinishedUpgrade */.x8)(view.start.facts, facts, steps.started);
-    const host = facts.host(upgrade?.host ?? '');
-    if (upgrade === null || host === undefined || !(0,progress/* isDown */.Pj)(facts, host))
-        return null;
+    const host = facts.host(upgrade.host);
+    if (host === undefined || !(0,progress/* isDown */.Pj)(facts, host))
+        return false;
     const last = steps.started.findLast((step) => step.host === host.name);
     if (last !== undefined && !outcome.failedHosts.includes(host.name))
         outcome.failAndSkipHost(last, `k3s ${upgrade.release} did not keep running on ${host.name}.`);
-    return upgrade;
+    return true;
 }
 async function rollBackUpgrade(run, upgrade, converge) {
     const host = run.view.facts().host(upgrade.host);
@@ -12592,7 +12544,7 @@ async function noteFailureLogs({ view, steps, outcome, notes, options }) {
     if (failedStarts.length === 0 && outcome.failures.length > 0 && lastStart && hasExited)
         failedStarts.push(lastStart);
     for (const step of failedStarts) {
-        const host = facts.hosts.find(({ name }) => name === step.host);
+        const host = facts.host(step.host);
         const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
         const service = host?.service(role)?.name;
         if (host === undefined || !service)
@@ -12616,16 +12568,14 @@ function noteNodeStates({ view, steps, outcome, lock, notes }) {
         return;
     }
     const facts = view.factsAfterSteps();
-    const { failedHosts } = outcome;
     const isCancelled = outcome.ending === 'cancelled';
     const stopped = findStoppedHosts(steps.started, isCancelled);
     const touched = facts.hosts.filter((host) => {
-        const hasLeftCluster = host.desiredRole === 'nobody' && host.node === null;
-        if (hasLeftCluster && !failedHosts.includes(host.name))
-            return false;
-        if (failedHosts.includes(host.name) || stopped.has(host.name))
+        if (outcome.failedHosts.includes(host.name))
             return true;
-        return host.isCordonedByUs || host.did('drain') || (host.hasFenceFile && host.did('write-role'));
+        const hasLeftCluster = host.desiredRole === 'nobody' && host.node === null;
+        const isChanged = host.isCordonedByUs || host.did('drain') || (host.hasFenceFile && host.did('write-role'));
+        return !hasLeftCluster && (isChanged || stopped.has(host.name));
     });
     const nodeStates = touched.map((host) => nodeStateNote(facts, host, isCancelled && stopped.has(host.name)));
     notes.unshift(...nodeStates, ...memberCountNotes(facts));
@@ -12655,6 +12605,7 @@ async function noteRemainingWork({ view, steps, preflight, notes, options }) {
 
 
 
+
 const REFUSAL_POLL_MILLISECONDS = 5000;
 async function applyCluster(first, options) {
     const run = createRun(first, options);
@@ -12662,8 +12613,8 @@ async function applyCluster(first, options) {
     try {
         const formerAgents = listRunningAgents(run);
         run.outcome.refusals = await converge(run);
-        await finish(run, formerAgents);
-        plan = buildFinalPlan(run);
+        const failedUpgrade = await finish(run, formerAgents);
+        plan = buildFinalPlan(run, failedUpgrade);
     }
     finally {
         await releaseLock(run);
@@ -12674,7 +12625,7 @@ async function applyCluster(first, options) {
 async function converge(run) {
     const { view, observer, outcome } = run;
     const { sleep, retryTimeoutSeconds } = run.options;
-    let next = (0,plan_steps/* planRound */.uB)(view.state);
+    let next;
     let retryDeadline = null;
     while (mayTakeSteps(run)) {
         next = (0,plan_steps/* planRound */.uB)(view.state);
@@ -12706,7 +12657,7 @@ async function converge(run) {
         await sleep(REFUSAL_POLL_MILLISECONDS);
         await observer.observeEverything();
     }
-    return next.refused;
+    return (next ?? (0,plan_steps/* planRound */.uB)(view.state)).refused;
 }
 async function executeOrAcquireLock(run, batch) {
     const stopsApi = (0,rewind/* stopsWorkingCluster */.n5)(run.view.facts(), batch);
@@ -12714,7 +12665,7 @@ async function executeOrAcquireLock(run, batch) {
         await releaseLock(run);
         return { isLockUnavailable: false };
     }
-    const isApiDown = stopsApi || !hasUsableApi(run.view.facts());
+    const isApiDown = stopsApi || !run.view.facts().members.isApiUp;
     if (run.lock.isHeld || isApiDown) {
         const steps = run.observer.isOutdated ? await planAgain(run, batch) : batch;
         if (steps.length > 0)
@@ -12729,7 +12680,7 @@ async function executeOrAcquireLock(run, batch) {
 async function planAgain({ view, observer, outcome }, batch) {
     if (!outcome.allowed.continues)
         return [];
-    const summarize = (steps) => [hasUsableApi(view.facts()), ...steps.map(step_properties/* confirmationKey */.bK)].join();
+    const summarize = (steps) => [view.facts().members.isApiUp, ...steps.map(step_properties/* confirmationKey */.bK)].join();
     const before = summarize((0,plan_steps/* planRound */.uB)(view.state).steps);
     await observer.renew(batch);
     const { steps } = (0,plan_steps/* planRound */.uB)(view.state);
@@ -12737,9 +12688,6 @@ async function planAgain({ view, observer, outcome }, batch) {
         return [];
     const admitted = new Set(batch.map(step_properties/* confirmationKey */.bK));
     return steps.filter((step) => admitted.has((0,step_properties/* confirmationKey */.bK)(step)));
-}
-function hasUsableApi({ members }) {
-    return members.isApiUp;
 }
 function mayTakeSteps({ outcome, view }) {
     if (!outcome.allowed.continues)
@@ -12760,16 +12708,17 @@ async function holdBackForPreflight({ view, steps, lock, preflight }, next) {
     if (!lock.isHeld || !view.policy.runsPreflight || next.steps.length === 0)
         return next;
     const scope = new preflight_scope/* Scope */.HG(view.state, steps.remaining);
-    if (!hasUsableApi(scope.facts))
+    if (!scope.facts.members.isApiUp)
         return next;
     return preflight.admit(scope, next);
 }
 async function finish(run, formerAgents) {
-    const { outcome, view } = run;
-    const upgrade = outcome.allowed.continues && outcome.ending !== 'finished' ? failUpgradeIfDown(run) : null;
+    const { outcome, view, steps } = run;
+    const upgrade = (0,roll_back/* findUnfinishedUpgrade */.x8)(view.start.facts, view.facts(), steps.started);
+    const isNodeDown = upgrade && outcome.allowed.continues && outcome.ending !== 'finished' && failIfDown(run, upgrade);
     if (outcome.allowed.diagnoses)
         await noteFailureLogs(run);
-    if (outcome.allowed.continues && upgrade !== null)
+    if (outcome.allowed.continues && isNodeDown)
         await rollBackUpgrade(run, upgrade, converge);
     if (outcome.allowed.continues && view.policy.afterFailure === 'rolls-back')
         await rollBackRoleChanges(run, formerAgents, converge);
@@ -12777,18 +12726,20 @@ async function finish(run, formerAgents) {
         await uncordonAbandonedNodes(run);
     if (view.policy.recordsOutcome)
         await recordOutcome(run);
+    const failed = upgrade && (0,roll_back/* hasReleaseFailed */.v3)(view.start.facts, upgrade, outcome.failedHosts) ? upgrade : null;
     if (outcome.allowed.continues && outcome.ending !== 'finished')
-        await recordHaltedUpgrade(run);
+        await recordHaltedUpgrade(run, failed);
     if (view.policy.describesNodes && outcome.ending !== 'finished')
         noteNodeStates(run);
     if (outcome.ending === 'finished')
         await noteRemainingWork(run);
+    return failed;
 }
 
 // EXTERNAL MODULE: ./lib/report/step-descriptions.js
 var step_descriptions = __webpack_require__(59688);
-// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 16 modules
-var invocation_context = __webpack_require__(84138);
+// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 15 modules
+var invocation_context = __webpack_require__(86146);
 ;// CONCATENATED MODULE: ./lib/commands/confirmation/confirm-plans.js
 
 
@@ -13848,6 +13799,8 @@ function selectCluster(context, host) {
 
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
+var manual_actions = __webpack_require__(38044);
 // EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
 var recovery_blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/refusals.js
@@ -13855,6 +13808,7 @@ var refusals = __webpack_require__(13570);
 // EXTERNAL MODULE: ./lib/plan/recovery/survivor-checks.js
 var survivor_checks = __webpack_require__(54927);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/after-failure.js
+
 
 
 
@@ -13870,10 +13824,7 @@ function adviseAfterFailure(facts, request, { action, host }) {
         return [RETRY, 'If no snapshot can be saved, first stop k3s on every server.'];
     const survivor = facts.host(facts.state.intent.host ?? '');
     if (action === 'mark-recovery' && survivor !== undefined && host !== survivor.name)
-        return [
-            RETRY,
-            `Only if ${host} is beyond repair, power it off and run ${(0,operations_remedy/* quoteCommands */.PH)((0,refusals/* forcedRecovery */.h1)(survivor, request))}.`,
-        ];
+        return [RETRY, (0,manual_actions/* describePowerOff */.A8)([host], `run ${(0,operations_remedy/* quoteCommands */.PH)((0,refusals/* forcedRecovery */.h1)(survivor, request))}.`)];
     if (action !== 'reset-cluster')
         return null;
     const other = request.rewinds ? undefined : (0,survivor_checks/* findOtherSurvivor */._t)(facts, request);
@@ -14836,8 +14787,8 @@ var base_commit = __webpack_require__(32894);
 var origin = __webpack_require__(81693);
 // EXTERNAL MODULE: ./lib/state/memoize.js
 var memoize = __webpack_require__(88545);
-// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 16 modules
-var invocation_context = __webpack_require__(84138);
+// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 15 modules
+var invocation_context = __webpack_require__(86146);
 // EXTERNAL MODULE: ./lib/github/earlier-runs.js
 var earlier_runs = __webpack_require__(42398);
 // EXTERNAL MODULE: ./lib/github/state-record.js
@@ -15330,8 +15281,8 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88856);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84138);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9449);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86146);
 
 
 
@@ -15514,15 +15465,17 @@ function isNeededForQuorum(facts, host) {
 /* harmony export */   qn: () => (/* binding */ returnToSqlite),
 /* harmony export */   x6: () => (/* binding */ readLog)
 /* harmony export */ });
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54248);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
+/* harmony import */ var _text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96252);
+
 
 
 
 function onService(kind, host, role, words) {
     const { unit, container } = words(host.service(role)?.name ?? '');
-    const command = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(host.runsUnderSystemd ? unit : [...(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__/* .dockerCommand */ .Q2)(host.host), ...container]);
+    const command = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(host.runsUnderSystemd ? unit : [...(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host.host), ...container]);
     return { kind, host: host.name, role, command };
 }
 function startService(host, role) {
@@ -15539,22 +15492,16 @@ function stopServer(host) {
     return stopService(host, 'server');
 }
 function stopService(host, role) {
-    return onService('stop', host, role, (name) => ({
-        unit: ['systemctl', 'stop', name],
-        container: ['stop', name],
-    }));
+    return onService('stop', host, role, (name) => ({ unit: ['systemctl', 'stop', name], container: ['stop', name] }));
 }
-function restartService(host, role) {
+function restartService(host, role, ...unitOptions) {
     return onService('restart', host, role, (name) => ({
-        unit: ['systemctl', 'restart', name],
+        unit: ['systemctl', 'restart', ...unitOptions, name],
         container: ['restart', name],
     }));
 }
 function restartWithoutWaiting(host, role) {
-    return onService('restart', host, role, (name) => ({
-        unit: ['systemctl', 'restart', '--no-block', name],
-        container: ['restart', name],
-    }));
+    return restartService(host, role, '--no-block');
 }
 function setHostname(host, hostname, restartsAgent) {
     const rename = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(['hostnamectl', 'set-hostname', hostname]);
@@ -15638,31 +15585,34 @@ function removeRecoveryFiles(host) {
 }
 function removeFiles(kind, host, files) {
     const directory = host.runsUnderSystemd ? '/etc/github-runner' : `${host.host.directory}/fleet-role.d`;
-    return { kind, host: host.name, role: host.host.role, command: `${enter(directory)} && rm -f ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(files)}` };
-}
-function enter(directory) {
-    return `cd ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([directory]).replace(/^\\~/, '~')}`;
+    return {
+        kind,
+        host: host.name,
+        role: host.host.role,
+        command: `${(0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .enterDirectory */ ._Y)(directory)} && rm -f ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(files)}`,
+    };
 }
 function returnToSqlite(host) {
     const { name, current } = host;
-    const move = `${enter(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
+    const move = `${(0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .enterDirectory */ ._Y)(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
     const stop = stopServer(host);
     const undo = (...commands) => ({
         ...stop,
         kind: 'undo-migration',
         command: commands.join(' && '),
     });
-    const start = startService(host, 'server');
     if (host.runsUnderSystemd)
-        return [undo(stop.command, move, 'rm -f /etc/github-runner/join.env'), start];
-    const docker = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__/* .dockerCommand */ .Q2)(host.host));
+        return [undo(stop.command, move, 'rm -f /etc/github-runner/join.env'), startService(host, 'server')];
+    const recreate = current?.recreateCommands?.server;
+    if (recreate === undefined)
+        return null;
+    const docker = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host.host));
     const container = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([host.service('server')?.name ?? '']);
     const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
     const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
     const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
-    const command = current?.recreateCommands?.server;
-    const inProject = undo(enter(host.host.directory), stop.command, moveInVolume, setting);
-    return [inProject, command ? { kind: 'start', host: name, role: 'server', command } : start];
+    const inProject = undo((0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .enterDirectory */ ._Y)(host.host.directory), stop.command, moveInVolume, setting);
+    return [inProject, { kind: 'start', host: name, role: 'server', command: recreate }];
 }
 function startServers(hosts) {
     const starts = hosts.map((host) => chooseActionForMissingContainer(host) ?? startService(host, 'server'));
@@ -15677,16 +15627,23 @@ function startServers(hosts) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A8: () => (/* binding */ describePowerOff),
 /* harmony export */   DI: () => (/* binding */ powerOff),
 /* harmony export */   M6: () => (/* binding */ reconnect),
 /* harmony export */   nW: () => (/* binding */ installK3s),
 /* harmony export */   te: () => (/* binding */ declareRole)
 /* harmony export */ });
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80314);
+
 function reconnect({ name }) {
     return { kind: 'reconnect', host: name };
 }
 function powerOff({ name }) {
     return { kind: 'power-off', host: name };
+}
+function describePowerOff(names, then = 'run this again.') {
+    const [are, them] = names.length === 1 ? ['is', 'it'] : ['are', 'them'];
+    return `Only if ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_0__/* .formatList */ .ki)(names)} ${are} beyond repair, power ${them} off and ${then}`;
 }
 function installK3s({ name }) {
     return { kind: 'install', host: name };
@@ -16194,8 +16151,12 @@ function adviseCatchingUp({ place }, id) {
 const MIGRATION_GUIDE = 'docs/recovery.md#if-the-migration-to-etcd-fails';
 const unfinishedMigration = (facts) => listMigratingServers(facts).map((host) => {
     const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
-    const fix = `k3s never resumes a migration, but state.db is intact: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(MIGRATION_GUIDE)}. To return to it, without what was written to etcd since, run:`;
-    return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, fix, ...(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .returnToSqlite */ .qn)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ), hosts: [host.name] };
+    const actions = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .returnToSqlite */ .qn)(host);
+    const next = actions
+        ? 'To return to it, without what was written to etcd since, run:'
+        : "To return to it, first repair the server's service in the Compose project, and run:";
+    const fix = `k3s never resumes a migration, but state.db is intact: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(MIGRATION_GUIDE)}. ${next}`;
+    return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, fix, ...(actions ?? []), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ), hosts: [host.name] };
 });
 function mayStillMigrate(facts) {
     return listMigratingServers(facts).some((host) => {
@@ -16474,7 +16435,7 @@ function describeFix(facts, hosts) {
         return `That release has failed or was abandoned. To go back, ${(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     if (isDowngrade)
         return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
-    const tooOld = hosts.find(({ node }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(node?.version ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
+    const tooOld = hosts.find((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(host.nodeVersion, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (faults[0] !== undefined)
@@ -16816,14 +16777,11 @@ const noToken = (_facts, { name, runningRole, current }) => {
 var installation = __webpack_require__(32014);
 // EXTERNAL MODULE: ./lib/diagnosis/host/role.js
 var role = __webpack_require__(98258);
-// EXTERNAL MODULE: ./lib/fleet/upgrade/upgrade-path.js
-var upgrade_path = __webpack_require__(87199);
-// EXTERNAL MODULE: ./lib/messages/manual.js
-var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/state/upgrade/progress.js
 var progress = __webpack_require__(27611);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/lost-quorum.js
+var lost_quorum = __webpack_require__(57305);
 ;// CONCATENATED MODULE: ./lib/diagnosis/host/service.js
-
 
 
 
@@ -16852,13 +16810,9 @@ const crashLooping = (facts, host) => {
     const ifDamaged = mayRejoin(host)
         ? `. If the log shows a damaged datastore, run ${(0,remedy/* quoteCommands */.PH)((0,remedy/* rejoin */.AH)(name))}. To read the log`
         : '';
-    return referToLog(host, `k3s keeps exiting on ${name}.`, `${suggestBadRelease(facts, host)}Fix the error in its log${ifDamaged}:`);
+    const hint = (0,progress/* listTriedReleases */.JG)(facts, host).length > 0 ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)([host], host.host.role);
+    return referToLog(host, `k3s keeps exiting on ${name}.`, `${hint}Fix the error in its log${ifDamaged}:`);
 };
-function suggestBadRelease(facts, host) {
-    if (host.host.k3sVersion === null || (0,progress/* listTriedReleases */.JG)(facts, host).length > 0)
-        return '';
-    return `If that began with a new k3s release, put one back that works: see ${(0,manual/* manualLink */.RV)(upgrade_path/* PUT_BACK_GUIDE */.pz)}. `;
-}
 const starting = (_facts, host) => {
     const { name, role, nodeName } = host.host;
     if (host.service(role)?.state !== 'starting')
@@ -16956,6 +16910,7 @@ var absence = __webpack_require__(3401);
 
 
 
+
 const lossUnconfirmed = (facts, host) => {
     if (!host.isDeclaredLost || !host.isMember || (0,absence/* isGivenUp */.hF)(facts, host))
         return null;
@@ -16976,7 +16931,7 @@ function findAccessFault(facts, host) {
     const { name, observation } = host;
     if (observation?.kind !== 'unreachable')
         return (0,access/* engineDown */.ZB)(facts, host) ?? (0,access/* datastoreUnknown */.Ow)(facts, host) ?? (0,access/* obstacle */.ET)(facts, host);
-    const text = `For an ordinary role change, repair the SSH connection instead. ${(0,access/* connectionFixOf */.Zg)(host) ?? ''}`.trimEnd();
+    const text = `For an ordinary role change, repair the SSH connection. ${(0,access/* connectionFixOf */.Zg)(host) ?? ''}`.trimEnd();
     return { cause: (0,access/* describeUnreachable */.aN)(name, observation), fix: (0,advice/* advise */.TH)(text, (0,manual_actions/* reconnect */.M6)(host)) };
 }
 function explainStillPoweredOn(host, fault) {
@@ -16990,11 +16945,8 @@ function explainStillPoweredOn(host, fault) {
     return { cause, fix: (0,advice/* withFallback */.hv)(fix, remedy/* FORCED_APPLY */.ns) };
 }
 function explainActiveMember(host, fault) {
-    const text = `If ${host.name} is beyond repair, power it off and run this again. ${fault.fix.text}`;
-    return {
-        cause: `${host.name} is in ${variables/* LOST_HOSTS */.jA}, but its etcd member still talks to the others. ${fault.cause}`,
-        fix: (0,advice/* withFallback */.hv)({ ...fault.fix, text }, (0,manual_actions/* powerOff */.DI)(host), remedy/* APPLY */.pJ),
-    };
+    const cause = `${host.name} is in ${variables/* LOST_HOSTS */.jA}, but its etcd member still talks to the others. ${fault.cause}`;
+    return { cause, fix: (0,beyond_repair/* orPowerOff */.eJ)(host, fault.fix, remedy/* APPLY */.pJ) };
 }
 function explainUnknownActivity(host) {
     const { name } = host;
@@ -17103,16 +17055,16 @@ function awaitsDownServer({ members, joinUrls }, { host, current, runningRole })
 
 const HOST_DETECTORS = {
     'offline-for-maintenance': drain/* offlineForMaintenance */.Wx,
-    unreachable: (0,beyond_repair/* withReplacementAdvice */.v)(access/* unreachable */.HB),
+    unreachable: (0,beyond_repair/* withReplacementAdvice */.vu)(access/* unreachable */.HB),
     'loss-unconfirmed': lossUnconfirmed,
-    'engine-down': (0,beyond_repair/* withReplacementAdvice */.v)(access/* engineDown */.ZB),
+    'engine-down': (0,beyond_repair/* withReplacementAdvice */.vu)(access/* engineDown */.ZB),
     'taken-down': access/* takenDown */.S,
-    'services-unknown': (0,beyond_repair/* withReplacementAdvice */.v)(access/* servicesUnknown */.Vc),
-    'datastore-unknown': (0,beyond_repair/* withReplacementAdvice */.v)(access/* datastoreUnknown */.Ow),
-    obstacle: (0,beyond_repair/* withReplacementAdvice */.v)(access/* obstacle */.ET),
-    'down-with-obstacle': (0,beyond_repair/* withReplacementAdvice */.v)(access/* downWithObstacle */.Kw),
+    'services-unknown': (0,beyond_repair/* withReplacementAdvice */.vu)(access/* servicesUnknown */.Vc),
+    'datastore-unknown': (0,beyond_repair/* withReplacementAdvice */.vu)(access/* datastoreUnknown */.Ow),
+    obstacle: (0,beyond_repair/* withReplacementAdvice */.vu)(access/* obstacle */.ET),
+    'down-with-obstacle': (0,beyond_repair/* withReplacementAdvice */.vu)(access/* downWithObstacle */.Kw),
     'not-installed': installation/* notInstalled */.YT,
-    'wrong-machine': (0,beyond_repair/* withReplacementAdvice */.v)(conflicts/* wrongMachine */.FL),
+    'wrong-machine': (0,beyond_repair/* withReplacementAdvice */.vu)(conflicts/* wrongMachine */.FL),
     'former-name': conflicts/* formerName */.jA,
     unregistered: unregistered,
     'node-name-unknown': nodeNameUnknown,
@@ -17178,7 +17130,7 @@ function detectFirstOnHost(rows, facts, host) {
     for (const [condition, row] of rows) {
         if (row.applies?.(facts, host) === false)
             continue;
-        const found = HOST_DETECTORS[condition](facts, host);
+        const found = (row.detect ?? HOST_DETECTORS[condition])(facts, host);
         if (found !== null)
             return { ...found, fix: (0,disruption_warnings/* addDisruptionWarnings */.m)(facts, found.fix), row };
     }
@@ -17457,22 +17409,24 @@ const downWithObstacle = (facts, host) => (facts.isAdopted && (0,_state_lost_hos
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   TM: () => (/* binding */ canGuardAgent),
+/* harmony export */   JD: () => (/* binding */ needsGuardsBeforeInstallation),
 /* harmony export */   YT: () => (/* binding */ notInstalled),
 /* harmony export */   pO: () => (/* binding */ PULL_BEFORE_BOOTSTRAP),
 /* harmony export */   qq: () => (/* binding */ isUninstalled),
 /* harmony export */   rR: () => (/* binding */ canFenceBeforeInstallation)
 /* harmony export */ });
-/* harmony import */ var _fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(88721);
+/* harmony import */ var _fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(88721);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62719);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18297);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3401);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35855);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38044);
+/* harmony import */ var _state_host_facts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80921);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3401);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35855);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38044);
+
 
 
 
@@ -17493,22 +17447,22 @@ function isUninstalled({ hosts }) {
     return hosts.every((host) => host.current !== null && !host.isProvisioned);
 }
 function adviseInstallation(facts, host) {
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__/* .isDriftCheck */ .Ub)(facts.state.intent))
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .isDriftCheck */ .Ub)(facts.state.intent))
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .STATUS */ .XQ);
     if (isUninstalled(facts))
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${PULL_BEFORE_BOOTSTRAP} Otherwise, bootstrap it with your provisioning tool.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${PULL_BEFORE_BOOTSTRAP} Otherwise, bootstrap it with your provisioning tool.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host));
     return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
 }
 function adviseInstallingAgent(facts, host) {
     const instructions = describeAgentInstallation(facts, host);
     if (instructions === null)
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseAgainstPlaybook */ .Br)(host.host)} Repair the servers, then run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .STATUS */ .XQ);
-    if (canGuardAgent(facts, host) && !isGuardedAgent(host) && !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__/* .isAddedAgent */ .aB)(host)) {
+    if (canGuardAgent(facts, host) && !isGuardedAgent(host) && !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .isAddedAgent */ .aB)(host)) {
         const warning = 'Do not run your playbook yet: from an old clone, it could start a second cluster there.';
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To guard the host and get the next step, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
     }
-    const otherwise = (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__/* .isAddedAgent */ .aB)(host) ? 'revert the edit that adds the host' : 'remove the host from the inventory';
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`Install k3s, or ${otherwise}. ${instructions} ${nameCommit(facts)}`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
+    const otherwise = (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .isAddedAgent */ .aB)(host) ? 'revert the edit that adds the host' : 'remove the host from the inventory';
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`Install k3s, or ${otherwise}. ${instructions} ${nameCommit(facts)}`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host));
 }
 function nameCommit({ state: { intent } }) {
     const isProposal = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[intent.mode].report === 'proposal';
@@ -17519,6 +17473,9 @@ function canGuardAgent(facts, host) {
     if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(facts, host))
         return false;
     return facts.isAdopted && !host.isMember && !host.hasServerData && !host.node?.ready && !host.isTakenOut;
+}
+function needsGuardsBeforeInstallation(facts, host) {
+    return (0,_state_host_facts_js__WEBPACK_IMPORTED_MODULE_6__/* .isUnprovisionedServer */ .B)(host) || canGuardAgent(facts, host);
 }
 function isGuardedAgent({ current }) {
     return current?.hasGuards === true && current.roleFile === 'agent';
@@ -17539,7 +17496,7 @@ function describeAgentInstallation(facts, host) {
     if (canRepairFirstServer || members.recoveries.pending.length > 0)
         return null;
     const url = joinUrls.desiredFor(host);
-    const address = (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_9__/* .parseJoinUrl */ .lg)(url)?.host;
+    const address = (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_10__/* .parseJoinUrl */ .lg)(url)?.host;
     if (address === undefined || joinUrls.isDead(url))
         return null;
     const hasDeclaredBootstrap = cluster.hosts.some(({ declaredBootstrap }) => declaredBootstrap === true);
@@ -17573,7 +17530,7 @@ function adviseInstallingBehindFence(host) {
         : 'It is fenced, so';
     const text = `${lead} install k3s. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .reinstallServer */ .Aj)(host.host)} k3s will not start, so the tool may fail while waiting ` +
         'for k3s. Then run:';
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host), host.isMember ? (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(host.name) : _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host), host.isMember ? (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(host.name) : _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
 }
 function adviseInstallingAsAgent(host, warning) {
     const { name, current } = host;
@@ -17581,7 +17538,7 @@ function adviseInstallingAsAgent(host, warning) {
     const text = `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, or reduce ` +
         `the servers to an odd number without it. List a surviving server first, and commit. Then, and only in a clone that ` +
         `has that commit, install k3s. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .addAgentBeforeApply */ .uP)(host.host)} You can promote ${name} again after you run:`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'agent'), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, 'agent'), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
 }
 
 
@@ -17803,16 +17760,13 @@ function adviseOnLeavingHost(facts, host) {
     const isOnRecord = host.entry.before?.role === 'agent' && facts.state.desired.base?.lostHosts?.includes(host.name);
     if (successor !== undefined && canDeclareLost(facts, host) && !isOnRecord)
         return adviseMove(facts, host, successor.name);
-    const condition = `Only if ${host.name} is permanently lost`;
-    if (canDeclareLost(facts, host)) {
-        const role = host.desiredRole === 'nobody' ? 'nobody' : 'agent';
-        return {
-            text: `${condition}, ${describeDeclaringLost(facts, host)}, commit that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ)}.`,
-            actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), { kind: 'declare', host: host.name, role, lost: true }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
-        };
-    }
+    if (canDeclareLost(facts, host))
+        return adviseDeclaringLost(facts, host, host.desiredRole === 'nobody' ? 'nobody' : 'agent');
     const apply = chooseApplyCommand(host);
-    return { text: `${condition}, run ${apply.text}.`, actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), apply.action] };
+    return {
+        text: `Only if ${host.name} is permanently lost, run ${apply.text}.`,
+        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), apply.action],
+    };
 }
 function findSuccessor({ hosts }, host) {
     const joining = hosts.filter((each) => each.needsJoin)[hosts.filter((each) => each.needsMemberRemoval).indexOf(host)];
@@ -17878,27 +17832,24 @@ function listLostInOneEdit(facts) {
     return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter(isReplaced));
 }
 function adviseManualEdit(facts, host, role, roleEdit) {
-    const condition = `Only if ${host.name} is permanently lost`;
-    const declareRole = { kind: 'declare', host: host.name, role };
-    if (canDeclareLost(facts, host)) {
-        const edits = `${roleEdit}, ${describeDeclaringLost(facts, host)}`;
-        return {
-            text: `${condition}, ${edits}, commit that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ)}.`,
-            actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), { ...declareRole, lost: true }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
-        };
-    }
+    if (canDeclareLost(facts, host))
+        return adviseDeclaringLost(facts, host, role, `${roleEdit}, `);
     const apply = chooseApplyCommand(host);
     return {
-        text: `${condition}, ${roleEdit}, commit that and run ${apply.text}.`,
-        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), declareRole, apply.action],
+        text: `Only if ${host.name} is permanently lost, ${roleEdit}, commit that and run ${apply.text}.`,
+        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, role), apply.action],
     };
 }
 function canDeclareLost({ isAdopted }, host) {
     return (isAdopted || (host.member === 'voter' && host.desiredRole === 'agent')) && !host.isDeclaredLost;
 }
-function describeDeclaringLost({ state }, { name }) {
-    const isListedFromEarlier = state.desired.cluster.lostHosts?.includes(name);
-    return `add it to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .LOST_HOSTS */ .jA}${isListedFromEarlier ? ' once more' : ''}`;
+function adviseDeclaringLost({ state }, host, role, otherEdits = '') {
+    const isListedFromEarlier = state.desired.cluster.lostHosts?.includes(host.name);
+    const edits = `${otherEdits}add it to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .LOST_HOSTS */ .jA}${isListedFromEarlier ? ' once more' : ''}`;
+    return {
+        text: `Only if ${host.name} is permanently lost, ${edits}, commit that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ)}.`,
+        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), { kind: 'declare', host: host.name, role, lost: true }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
+    };
 }
 function chooseApplyCommand(host) {
     if (host.isDeclaredLost && host.isMember)
@@ -17918,8 +17869,9 @@ function describeLoss({ nodeMapping }, { name, answersSsh }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: () => (/* binding */ addAlternative),
-/* harmony export */   v: () => (/* binding */ withReplacementAdvice)
+/* harmony export */   $W: () => (/* binding */ addAlternative),
+/* harmony export */   eJ: () => (/* binding */ orPowerOff),
+/* harmony export */   vu: () => (/* binding */ withReplacementAdvice)
 /* harmony export */ });
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
@@ -17960,13 +17912,13 @@ function extendRepair(facts, host, repair) {
 }
 function addPowerOff({ nodeMapping }, host, repair) {
     const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
-    if (mayBeOtherMachine)
-        return repair;
-    const giveUp = `${host.name} is beyond repair, power it off`;
+    return mayBeOtherMachine ? repair : orPowerOff(host, repair, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+}
+function orPowerOff(host, repair, next) {
     const text = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .hasCommands */ .$H)(repair)
-        ? `${repair.text.replace(/:$/, '')} (if ${giveUp} instead):`
-        : `${repair.text} If ${giveUp} and run this again.`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)({ ...repair, text }, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .powerOff */ .DI)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+        ? `${repair.text.replace(/:$/, '')} (if ${host.name} is beyond repair, power it off instead):`
+        : `${repair.text} ${(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .describePowerOff */ .A8)([host.name])}`;
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)({ ...repair, text }, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .powerOff */ .DI)(host), next);
 }
 function addFallback(repair, giveUp) {
     const fallback = giveUp.actions.filter(({ kind }) => kind !== 'power-off');
@@ -18389,7 +18341,7 @@ function isDownWithObstacle(host) {
     return (0,voters/* isObserved */.XJ)(host) && !host.isSteady && current?.obstacle != null && current.takenDown === undefined;
 }
 function addWayPastServers(facts, evidence, broken, repair) {
-    const advice = (0,beyond_repair/* addAlternative */.$)(repair, adviseGivingUp(facts, evidence, broken));
+    const advice = (0,beyond_repair/* addAlternative */.$W)(repair, adviseGivingUp(facts, evidence, broken));
     const obstacles = broken
         .filter(isDownWithObstacle)
         .map(({ name, current }) => `k3s is down on ${name}. ${current?.obstacle}`);
@@ -18402,16 +18354,12 @@ function adviseGivingUp(facts, evidence, broken) {
     const areKnownDown = broken.every((host) => isDownWithObstacle(host) || host.current?.engine !== undefined);
     const needsRebuild = areKnownDown && others.length < (0,members/* quorumOf */.N)(expected.length);
     if (!needsRebuild || survivor === undefined || broken.includes(survivor))
-        return (0,operations_advice/* advise */.TH)(`${describePowerOff(broken)} and run:`, ...broken.map(manual_actions/* powerOff */.DI), remedy/* STATUS */.XQ);
+        return (0,operations_advice/* advise */.TH)((0,manual_actions/* describePowerOff */.A8)((0,lists/* namesOf */.eZ)(broken), 'run:'), ...broken.map(manual_actions/* powerOff */.DI), remedy/* STATUS */.XQ);
     const lost = possible.filter((host) => host.current === null || broken.includes(host));
     const rebuild = (0,recovery_source/* adviseRebuild */.s)(facts, evidence);
-    const text = `${describePowerOff(lost)} and add ${(0,option_names/* flagOf */.iP)('force-unreachable')} ` +
-        `to rebuild the control plane ${rebuild.text}`;
+    const then = `add ${(0,option_names/* flagOf */.iP)('force-unreachable')} to rebuild the control plane ${rebuild.text}`;
+    const text = (0,manual_actions/* describePowerOff */.A8)((0,lists/* namesOf */.eZ)(lost), then);
     return { text, shown: rebuild.shown, remedy: { actions: (0,lost_quorum/* listLastResort */.EP)(lost, rebuild) } };
-}
-function describePowerOff(hosts) {
-    const [are, them] = hosts.length === 1 ? ['is', 'it'] : ['are', 'them'];
-    return `Only if ${(0,lists/* formatList */.ki)((0,lists/* namesOf */.eZ)(hosts))} ${are} beyond repair, power ${them} off`;
 }
 
 // EXTERNAL MODULE: ./lib/diagnosis/outage/former-servers.js
@@ -18621,7 +18569,6 @@ function adviseListingAllServers() {
 /* harmony export */   q5: () => (/* binding */ hasManagedHost),
 /* harmony export */   w6: () => (/* binding */ listVotersWithFault)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
@@ -18629,14 +18576,15 @@ function adviseListingAllServers() {
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(26884);
 /* harmony import */ var _state_etcd_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82304);
 /* harmony import */ var _state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95234);
-/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(11747);
+/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(11747);
 /* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(41165);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
 /* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(69549);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74189);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74189);
 /* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(38044);
-/* harmony import */ var _advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(66194);
-/* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(594);
+/* harmony import */ var _advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(66194);
+/* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(594);
 
 
 
@@ -18654,40 +18602,35 @@ function adviseListingAllServers() {
 
 
 function adviseLostQuorum(facts, evidence) {
-    const fix = chooseFix(facts, evidence);
-    const hint = suggestFailedUpgrade(listVotersWithFault('crashing', facts, evidence));
-    const advice = { ...fix, text: [...describeFaults(facts, evidence), hint + fix.text].join(' ') };
-    const { certain, possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
-    const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
-    return mayBeSqlite ? (0,_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_9__/* .addStaleIdentityAdvice */ .d)(facts, advice) : advice;
-}
-function describeFaults(facts, evidence) {
     const damaged = listVotersWithFault('damaged', facts, evidence);
     const crashing = listVotersWithFault('crashing', facts, evidence);
-    const sentences = [];
+    const faults = [];
     if (damaged.length > 0)
-        sentences.push(`The etcd database is damaged on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(damaged)}.`);
+        faults.push(`The etcd database is damaged on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(damaged)}.`);
     if (crashing.length > 0)
-        sentences.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(crashing)}.`);
-    return sentences;
+        faults.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(crashing)}.`);
+    const fix = chooseFix(facts, evidence, crashing);
+    const advice = { ...fix, text: [...faults, suggestFailedUpgrade(crashing) + fix.text].join(' ') };
+    const { certain, possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
+    const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
+    return mayBeSqlite ? (0,_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_10__/* .addStaleIdentityAdvice */ .d)(facts, advice) : advice;
 }
-function chooseFix(facts, evidence) {
+function chooseFix(facts, evidence, crashing) {
     const { possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
     const unreachable = possible.filter((host) => host.current === null);
-    const running = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerFault */ .tZ)(host, evidence) === 'damaged');
-    const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseRebuild */ .s)(facts, evidence);
+    const running = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerFault */ .tZ)(host, evidence) === 'damaged');
+    const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_11__/* .adviseRebuild */ .s)(facts, evidence);
     const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
-    const crashing = listVotersWithFault('crashing', facts, evidence);
     if (crashing.some((host) => isOnlyServer(facts, host))) {
         const text = `Only if its datastore is at fault, rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message} Fix the error in the k3s log:`;
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6)), ...outage.lastResort);
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6)), ...outage.lastResort);
     }
     if (running.length === 0)
         return adviseWithoutMajority(outage);
     const mayLackVoters = unreachable.length > 0 && running.length < (0,_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_5__/* .quorumOf */ .N)(possible.length);
     if (mayLackVoters && !hasManagedHost(facts))
         return adviseReconnectBeforeAdoption(outage);
-    const faultless = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerFault */ .tZ)(host, evidence) !== null);
+    const faultless = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerFault */ .tZ)(host, evidence) !== null);
     if (running.length > 1 && faultless.length === 0)
         return adviseFixingCrashes(outage, crashing);
     return adviseCheckingPeers(outage, mayLackVoters);
@@ -18698,17 +18641,13 @@ function isOnlyServer(facts, host) {
     const { certain, expected } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
     return expected.length === 1 || (certain.length === 1 && host.current?.joinUrl === '' && expected.every(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .isObserved */ .XJ));
 }
-function suggestFailedUpgrade(servers) {
-    if (!servers.some((host) => host.service('server')?.isCrashLooping && host.host.k3sVersion !== null))
+function suggestFailedUpgrade(hosts, role = 'server') {
+    if (!hosts.some((host) => host.service(role)?.isCrashLooping && host.host.k3sVersion !== null))
         return '';
-    const forward = servers.some(isLaterPatchDeclared)
+    const forward = hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isLaterPatchDeclared */ .Do)
         ? `install the declared release with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}, or `
         : '';
-    return `If that began with an upgrade, ${forward}put the old release back on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(servers)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
-}
-function isLaterPatchDeclared({ host, current, isOnSqlite }) {
-    const [installed, declared] = [current?.installedRelease ?? '', host.k3sVersion?.text ?? ''];
-    return (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(installed, declared) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(declared, installed, !isOnSqlite);
+    return `If that began with a new k3s release, ${forward}put one back that works on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(hosts)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
 }
 function listLastResort(unreachable, rebuild) {
     if (unreachable.length === 0)
@@ -18726,7 +18665,7 @@ function adviseWithoutMajority({ unreachable, rebuild, lastResort }) {
     return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), fallback: lastResort } };
 }
 function adviseReconnectBeforeAdoption({ unreachable, running, rebuild, lastResort }) {
-    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6);
+    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6);
     const text = `If you can, first ${describeHowToReach(unreachable)} and run this again: ` +
         `no host has recorded which datastore is the cluster's. ${describeLastResort(rebuild)} ` +
         'Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
@@ -18747,18 +18686,18 @@ function adviseFixingCrashes(outage, crashing) {
     if (!hasSurvivor)
         parts.push('check that TCP port 2380 is open between the servers, and');
     parts.push('fix the error in the k3s log:');
-    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(parts.join(' '), ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6));
+    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(parts.join(' '), ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6));
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)(advice, ...lastResort);
 }
 function adviseCheckingPeers({ unreachable, running, rebuild, lastResort }, mayLackVoters) {
-    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6);
+    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6);
     const check = 'Check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
     if (!mayLackVoters) {
         const ifMoved = `If the servers' addresses have changed, restore them, or rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message}`;
         const text = `If servers were deleted from the inventory during the outage, put them back. ${ifMoved} ${check}`;
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...logs), ...lastResort);
     }
-    const bringBack = `Bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(unreachable)}, which may still be in etcd whatever the inventory declares.`;
+    const bringBack = `Bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(unreachable)}, which may still be in etcd whatever the inventory declares.`;
     const text = `${describeLastResort(rebuild)} ${bringBack} ${check}`;
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), ...logs), ...lastResort);
 }
@@ -18766,16 +18705,16 @@ function describeLastResort(rebuild) {
     return `Only if a majority is permanently lost, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...rebuild.shown)}.`;
 }
 function listVotersWithFault(fault, facts, evidence) {
-    return (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts).certain.filter((host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerFault */ .tZ)(host, evidence) === fault);
+    return (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts).certain.filter((host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerFault */ .tZ)(host, evidence) === fault);
 }
 function describeHowToReach(hosts) {
     const silent = hosts.filter((host) => !host.answersSsh);
     const answering = hosts.filter((host) => host.answersSsh);
     const clauses = [];
     if (silent.length > 0)
-        clauses.push(`wake or reconnect ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(silent)}`);
+        clauses.push(`wake or reconnect ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(silent)}`);
     if (answering.length > 0)
-        clauses.push(`fix the error reported for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(answering)}`);
+        clauses.push(`fix the error reported for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(answering)}`);
     return clauses.join(' and ');
 }
 function hasManagedHost({ hosts }) {
@@ -21001,6 +20940,7 @@ function listSourceNames(short, before, after) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   LI: () => (/* binding */ isUpgradeSettingInEffect),
 /* harmony export */   cb: () => (/* binding */ versionEdits),
 /* harmony export */   fi: () => (/* binding */ movesOnOldVersion),
 /* harmony export */   zE: () => (/* binding */ oldVersionWarnings)
@@ -21037,7 +20977,8 @@ function versionEdits(edit) {
         const change = { from, to, hosts: pairs.map(({ host }) => host.name) };
         changes.push(change);
         const faults = upgradePathWarnings(edit, pairs, change);
-        warnings.push(...faults, versionChangeWarning(edit, pairs, change, faults.length > 0));
+        const advice = adviseOnVersion(edit, pairs, to ?? '', faults.length > 0);
+        warnings.push(...faults, versionChangeWarning(pairs, change, advice));
     }
     return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
@@ -21060,24 +21001,18 @@ function upgradePathWarnings({ before, after, kept }, pairs, change) {
         return { code: 'upgrade-path', message, file, line, hosts };
     });
 }
-function versionChangeWarning(edit, pairs, { from, to, hosts }, hasFault) {
+function versionChangeWarning(pairs, { from, to, hosts }, advice) {
     const declared = pairs[0]?.host.k3sVersion;
     const variable = (declared ?? pairs[0]?.old.k3sVersion)?.variable;
     const where = hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`;
-    const change = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}.`;
+    const message = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}. ${advice}`;
     const { file, line } = declared ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
-    return {
-        code: 'version-change',
-        message: `${change} ${adviseOnVersion(edit, pairs, to ?? '', hasFault)}`,
-        file,
-        line,
-        hosts,
-    };
+    return { code: 'version-change', message, file, line, hosts };
 }
 function adviseOnVersion({ after }, pairs, version, hasFault) {
     if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(version) === null)
         return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
-    const [tooOld] = pairs.filter(({ old }) => oldVersionWarnings([old]).length > 0);
+    const tooOld = pairs.find(({ old }) => declaresOldVersion(old));
     if (tooOld !== undefined)
         return (0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (hasFault)
@@ -21098,12 +21033,12 @@ function adviseOnVersion({ after }, pairs, version, hasFault) {
         return `${order} See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md')}.`;
     return `${order} ${version} has a known issue with vpn-auth, so read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
 }
-function upgradesOnApply({ isEnabled, settings }) {
+function isUpgradeSettingInEffect({ isEnabled, settings }) {
     return isEnabled === true && settings?.upgradesOnApply === true;
 }
 function newSettingWarnings({ before, after }) {
     const [first] = after.hosts;
-    if (first === undefined || upgradesOnApply(before) || !upgradesOnApply(after))
+    if (first === undefined || isUpgradeSettingInEffect(before) || !isUpgradeSettingInEffect(after))
         return [];
     const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
     const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
@@ -21121,22 +21056,22 @@ function isChanged(from, to) {
     return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
 }
 function oldVersionWarnings(hosts) {
-    for (const host of hosts) {
-        if (host.k3sVersion === null)
-            continue;
-        const { text, variable, file, line } = host.k3sVersion;
-        const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
-        if (!isOldMinor && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq))
-            continue;
-        const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
-        return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
-    }
-    return [];
+    const host = hosts.find(declaresOldVersion);
+    if (!host?.k3sVersion)
+        return [];
+    const { text, variable, file, line } = host.k3sVersion;
+    const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
+    return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
+}
+function declaresOldVersion({ k3sVersion }) {
+    const text = k3sVersion?.text ?? '';
+    const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
+    return isOldMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq);
 }
 function movesOnOldVersion({ kept }) {
     const moved = kept.filter(({ old, host }) => old.role !== host.role);
     const declared = oldVersionWarnings(moved.map(({ host }) => host));
-    const late = moved.find(({ old }) => oldVersionWarnings([old]).length > 0);
+    const late = moved.find(({ old }) => declaresOldVersion(old));
     if (declared.length > 0 || late === undefined)
         return declared;
     const { old, host } = late;
@@ -22387,6 +22322,193 @@ function mentions(text, aliases) {
 
 /***/ }),
 
+/***/ 22216:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  rR: () => (/* binding */ bestCandidates),
+  VO: () => (/* binding */ chooseDirectoryOrFiles),
+  pR: () => (/* binding */ hasReadableCluster),
+  _O: () => (/* binding */ lacksGroup),
+  GK: () => (/* binding */ playbookDirOf),
+  sQ: () => (/* binding */ scanSources)
+});
+
+// EXTERNAL MODULE: ./lib/inventory/commit-reader.js
+var commit_reader = __webpack_require__(55383);
+// EXTERNAL MODULE: ./lib/inventory/inventory.js + 2 modules
+var inventory_inventory = __webpack_require__(25532);
+// EXTERNAL MODULE: ./lib/inventory/paths.js
+var paths = __webpack_require__(15360);
+// EXTERNAL MODULE: ./lib/inventory/search-rounds.js
+var search_rounds = __webpack_require__(71170);
+// EXTERNAL MODULE: ./lib/inventory/variables-files.js
+var variables_files = __webpack_require__(59531);
+// EXTERNAL MODULE: ./lib/fleet/deprecated.js
+var deprecated = __webpack_require__(6599);
+// EXTERNAL MODULE: ./lib/fleet/diff/hidden-variables.js
+var hidden_variables = __webpack_require__(52340);
+// EXTERNAL MODULE: ./lib/fleet/discovery/group-names.js
+var group_names = __webpack_require__(35143);
+// EXTERNAL MODULE: ./lib/fleet/topology/clusters.js + 10 modules
+var topology_clusters = __webpack_require__(69742);
+// EXTERNAL MODULE: ./lib/inventory/dumps.js
+var inventory_dumps = __webpack_require__(21223);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/messages/problem.js
+var problem = __webpack_require__(14215);
+// EXTERNAL MODULE: ./lib/fleet/variables.js
+var variables = __webpack_require__(89441);
+// EXTERNAL MODULE: ./lib/fleet/inventory-search/export-warnings.js
+var export_warnings = __webpack_require__(64630);
+;// CONCATENATED MODULE: ./lib/fleet/inventory-search/unread-files.js
+
+
+
+
+
+
+
+async function unreadFiles(files, source, playbookDir, inventory, clusters) {
+    const { entries } = files;
+    const links = (0,variables_files/* linkedVariables */.fX)(entries, source.files, playbookDir).map((file) => (0,problem/* warnAboutFile */._4)(file, {
+        code: 'not-followed',
+        message: `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
+    }));
+    const upperCase = (0,variables_files/* filesToRead */.lG)(entries, [source], playbookDir)
+        .filter(variables_files/* hasUpperCaseExtension */.ap)
+        .map((file) => (0,problem/* warnAboutFile */._4)(file, {
+        code: 'unread-variables',
+        message: `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
+    }));
+    const ini = (0,paths/* iniFilesIn */.Le)(entries, source).map((file) => (0,problem/* warnAboutFile */._4)(file, {
+        code: 'unread-inventory',
+        message: `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
+    }));
+    const dumps = await (0,inventory_dumps/* findDumps */.F)(files, source);
+    const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
+    const elsewhere = unreadFolders
+        .filter(({ folder }) => !dumps.some(({ origin }) => origin !== null && (0,paths/* folderOf */.yS)(origin) === folder))
+        .map(({ folder, file }) => unreadFolderWarning(folder || '.', file));
+    const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+    const aboutExports = await (0,export_warnings/* exportWarnings */.c2)(files, source, inventory, nodes, dumps);
+    return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
+}
+function unreadFolderWarning(folder, file) {
+    const message = `The variables in ${folder} are not read. If your k3s playbook uses them, set the ${(0,option_names/* optionNoun */.Ev)()} "${(0,option_names/* bareOptionValue */.NK)('playbook-dir', folder)}". Otherwise set it to the directory of that playbook.`;
+    return { code: 'unread-variables', message, file, line: null, hosts: [] };
+}
+async function variablesElsewhere(files, source, { groups }, clusters) {
+    const folders = (0,variables_files/* otherVariablesFolders */.XO)(files.entries, source);
+    if (folders.length === 0)
+        return [];
+    const hosts = clusters.flatMap((cluster) => cluster.hosts.map(({ name }) => name));
+    const names = new Set(['all', ...hosts.flatMap((host) => groups.chainOf(host).map(({ name }) => name))]);
+    const targets = [...[...names].map((name) => `group_vars/${name}`), ...hosts.map((name) => `host_vars/${name}`)];
+    const byTarget = (0,variables_files/* variablesFiles */.f3)(files.entries.keys());
+    const filesIn = (folder) => targets.flatMap((target) => byTarget.get((0,paths/* joinPath */.uJ)(folder, target)) ?? []);
+    const contents = await files.read(folders.flatMap(filesIn));
+    const matters = (file) => [...new TextDecoder().decode(contents.get(file)).matchAll(/^[ {]*["']?(\w+)["']?\s*:/gm)].some(([, name = '']) => (0,variables/* isKnownVariable */.m)(name) || variables/* VERSION_VARIABLES */.jF.includes(name));
+    const sibling = (0,paths/* joinPath */.uJ)((0,paths/* folderOf */.yS)(source.path), 'playbooks');
+    return folders.flatMap((folder) => {
+        const file = filesIn(folder).find((each) => folder === sibling || matters(each));
+        return file === undefined ? [] : [{ folder, file }];
+    });
+}
+
+;// CONCATENATED MODULE: ./lib/fleet/inventory-search/candidates.js
+
+
+
+
+
+
+
+
+
+
+function playbookDirOf({ playbookDir }) {
+    return playbookDir == null ? null : (0,paths/* normalizePath */.Fd)(playbookDir);
+}
+async function scanSources(files, inputs, places, areGuesses = false) {
+    const playbookDir = playbookDirOf(inputs);
+    const paths = (0,variables_files/* filesToRead */.lG)(files.entries, places, playbookDir);
+    const contents = await files.read(paths);
+    const reader = new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword, paths, inputs.sops);
+    const tree = [...files.entries.keys()];
+    const plausible = [];
+    const found = [];
+    let broken = null;
+    let unclear = null;
+    for (const location of places) {
+        if (areGuesses && !(0,search_rounds/* mayBeInventory */.DR)(contents.get(location.path)))
+            continue;
+        const inventory = parseInventory(location, reader, playbookDir, tree);
+        const hasHosts = inventory.groups.hosts.size > 0;
+        if (!areGuesses || hasHosts)
+            plausible.push(location);
+        const declared = (0,topology_clusters/* declareClusters */.eh)(inventory, inputs);
+        const hasClusters = declared.clusters.length > 0;
+        const unread = hasClusters ? await unreadFiles(files, location, playbookDir, inventory, declared.clusters) : [];
+        const ownPaths = hasClusters ? (0,variables_files/* filesToRead */.lG)(files.entries, [location], playbookDir) : [];
+        const hiddenReader = new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword, ownPaths);
+        const clusters = declared.clusters
+            .map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }))
+            .map((each) => (0,hidden_variables/* withHiddenFileProblems */.P)(each, inventory.groups, hiddenReader));
+        const candidate = { location, inventory, paths, clusters, isCertain: declared.isCertain };
+        if (hasClusters && !(areGuesses && isOtherYaml(candidate)))
+            found.push(candidate);
+        else if (inventory.problems.length > 0)
+            broken ??= candidate;
+        else if (hasHosts && (unclear === null || (hasK3sGroup(candidate) && !hasK3sGroup(unclear))))
+            unclear = candidate;
+    }
+    return { found, broken, unclear, paths: (0,variables_files/* filesToRead */.lG)(files.entries, plausible, playbookDir) };
+}
+function parseInventory({ path, files }, reader, playbookDir, tree) {
+    const inventory = new inventory_inventory/* Inventory */.r(files, reader, playbookDir, tree);
+    if (playbookDir !== null || !(0,deprecated/* usesDeprecatedController */.aA)(inventory))
+        return inventory;
+    const isFile = files.includes(path);
+    return new inventory_inventory/* Inventory */.r(files, reader, isFile ? (0,paths/* folderOf */.yS)(path) : path);
+}
+function isOtherYaml(candidate) {
+    const { inventory, clusters } = candidate;
+    return inventory.skipped.length > 0 && !clusters.some(({ valid }) => valid) && !hasK3sGroup(candidate);
+}
+function hasK3sGroup({ inventory }) {
+    return inventory.groups.named.some(({ name }) => (0,group_names/* isK3sName */.zS)(name));
+}
+function lacksGroup({ problems }) {
+    return problems.some(({ code }) => code === 'no-such-group');
+}
+function hasReadableCluster({ clusters }) {
+    return clusters.some(({ readable }) => readable);
+}
+function bestCandidates(candidates) {
+    const complete = prefer(candidates, ({ clusters }) => !clusters.some(lacksGroup));
+    const distinct = chooseDirectoryOrFiles(complete);
+    const real = prefer(distinct, ({ location }) => !(0,paths/* isExample */.tG)(location.path));
+    return prefer(real, ({ isCertain }) => isCertain);
+}
+function prefer(candidates, test) {
+    const preferred = candidates.filter(test);
+    return preferred.length > 0 ? preferred : candidates;
+}
+function chooseDirectoryOrFiles(candidates) {
+    const hasAgents = ({ clusters, isCertain }) => isCertain && clusters.some(({ hosts }) => hosts.some(({ role }) => role === 'agent'));
+    const filesIn = ({ location }) => candidates.filter((other) => other.location !== location && location.files.includes(other.location.path));
+    const replacesItsFiles = (directory) => hasAgents(directory) && !filesIn(directory).some(hasAgents);
+    const replaced = new Set(candidates.filter(replacesItsFiles).flatMap(filesIn));
+    return candidates.filter((each) => !replaced.has(each) && (filesIn(each).length === 0 || replacesItsFiles(each)));
+}
+
+
+/***/ }),
+
 /***/ 64630:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -22571,191 +22693,24 @@ function noClusterProblem(path, candidate) {
 
 /***/ }),
 
-/***/ 51263:
+/***/ 52052:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  hd: () => (/* binding */ listInventories),
-  mt: () => (/* binding */ readInventoryAt),
-  Wm: () => (/* binding */ searchForInventory)
-});
-
-// EXTERNAL MODULE: ./lib/inventory/exports.js
-var inventory_exports = __webpack_require__(28771);
-// EXTERNAL MODULE: ./lib/inventory/paths.js
-var inventory_paths = __webpack_require__(15360);
-// EXTERNAL MODULE: ./lib/inventory/search-rounds.js
-var search_rounds = __webpack_require__(71170);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
-// EXTERNAL MODULE: ./lib/fleet/deprecated.js
-var deprecated = __webpack_require__(6599);
-// EXTERNAL MODULE: ./lib/fleet/discovery/group-names.js
-var group_names = __webpack_require__(35143);
-// EXTERNAL MODULE: ./lib/fleet/fleet.js
-var fleet = __webpack_require__(54248);
-// EXTERNAL MODULE: ./lib/fleet/variables.js
-var variables = __webpack_require__(89441);
-// EXTERNAL MODULE: ./lib/inventory/commit-reader.js
-var commit_reader = __webpack_require__(55383);
-// EXTERNAL MODULE: ./lib/inventory/inventory.js + 2 modules
-var inventory_inventory = __webpack_require__(25532);
-// EXTERNAL MODULE: ./lib/inventory/variables-files.js
-var variables_files = __webpack_require__(59531);
-// EXTERNAL MODULE: ./lib/fleet/diff/hidden-variables.js
-var hidden_variables = __webpack_require__(52340);
-// EXTERNAL MODULE: ./lib/fleet/topology/clusters.js + 10 modules
-var topology_clusters = __webpack_require__(69742);
-// EXTERNAL MODULE: ./lib/inventory/dumps.js
-var inventory_dumps = __webpack_require__(21223);
-// EXTERNAL MODULE: ./lib/messages/problem.js
-var problem = __webpack_require__(14215);
-// EXTERNAL MODULE: ./lib/fleet/inventory-search/export-warnings.js
-var export_warnings = __webpack_require__(64630);
-;// CONCATENATED MODULE: ./lib/fleet/inventory-search/unread-files.js
-
-
-
-
-
-
-
-async function unreadFiles(files, source, playbookDir, inventory, clusters) {
-    const { entries } = files;
-    const links = (0,variables_files/* linkedVariables */.fX)(entries, source.files, playbookDir).map((file) => (0,problem/* warnAboutFile */._4)(file, {
-        code: 'not-followed',
-        message: `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
-    }));
-    const upperCase = (0,variables_files/* filesToRead */.lG)(entries, [source], playbookDir)
-        .filter(variables_files/* hasUpperCaseExtension */.ap)
-        .map((file) => (0,problem/* warnAboutFile */._4)(file, {
-        code: 'unread-variables',
-        message: `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
-    }));
-    const ini = (0,inventory_paths/* iniFilesIn */.Le)(entries, source).map((file) => (0,problem/* warnAboutFile */._4)(file, {
-        code: 'unread-inventory',
-        message: `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
-    }));
-    const dumps = await (0,inventory_dumps/* findDumps */.F)(files, source);
-    const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
-    const elsewhere = unreadFolders
-        .filter(({ folder }) => !dumps.some(({ origin }) => origin !== null && (0,inventory_paths/* folderOf */.yS)(origin) === folder))
-        .map(({ folder, file }) => unreadFolderWarning(folder || '.', file));
-    const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
-    const aboutExports = await (0,export_warnings/* exportWarnings */.c2)(files, source, inventory, nodes, dumps);
-    return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
-}
-function unreadFolderWarning(folder, file) {
-    const message = `The variables in ${folder} are not read. If your k3s playbook uses them, set the ${(0,option_names/* optionNoun */.Ev)()} "${(0,option_names/* bareOptionValue */.NK)('playbook-dir', folder)}". Otherwise set it to the directory of that playbook.`;
-    return { code: 'unread-variables', message, file, line: null, hosts: [] };
-}
-async function variablesElsewhere(files, source, { groups }, clusters) {
-    const folders = (0,variables_files/* otherVariablesFolders */.XO)(files.entries, source);
-    if (folders.length === 0)
-        return [];
-    const hosts = clusters.flatMap((cluster) => cluster.hosts.map(({ name }) => name));
-    const names = new Set(['all', ...hosts.flatMap((host) => groups.chainOf(host).map(({ name }) => name))]);
-    const targets = [...[...names].map((name) => `group_vars/${name}`), ...hosts.map((name) => `host_vars/${name}`)];
-    const byTarget = (0,variables_files/* variablesFiles */.f3)(files.entries.keys());
-    const filesIn = (folder) => targets.flatMap((target) => byTarget.get((0,inventory_paths/* joinPath */.uJ)(folder, target)) ?? []);
-    const contents = await files.read(folders.flatMap(filesIn));
-    const matters = (file) => [...new TextDecoder().decode(contents.get(file)).matchAll(/^[ {]*["']?(\w+)["']?\s*:/gm)].some(([, name = '']) => (0,variables/* isKnownVariable */.m)(name) || variables/* VERSION_VARIABLES */.jF.includes(name));
-    const sibling = (0,inventory_paths/* joinPath */.uJ)((0,inventory_paths/* folderOf */.yS)(source.path), 'playbooks');
-    return folders.flatMap((folder) => {
-        const file = filesIn(folder).find((each) => folder === sibling || matters(each));
-        return file === undefined ? [] : [{ folder, file }];
-    });
-}
-
-;// CONCATENATED MODULE: ./lib/fleet/inventory-search/candidates.js
-
-
-
-
-
-
-
-
-
-
-async function scanSources(files, inputs, places, areGuesses = false) {
-    const playbookDir = inputs.playbookDir == null ? null : (0,inventory_paths/* normalizePath */.Fd)(inputs.playbookDir);
-    const paths = (0,variables_files/* filesToRead */.lG)(files.entries, places, playbookDir);
-    const contents = await files.read(paths);
-    const reader = new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword, paths, inputs.sops);
-    const tree = [...files.entries.keys()];
-    const plausible = [];
-    const found = [];
-    let broken = null;
-    let unclear = null;
-    for (const location of places) {
-        if (areGuesses && !(0,search_rounds/* mayBeInventory */.DR)(contents.get(location.path)))
-            continue;
-        const inventory = parseInventory(location, reader, playbookDir, tree);
-        const hasHosts = inventory.groups.hosts.size > 0;
-        if (!areGuesses || hasHosts)
-            plausible.push(location);
-        const declared = (0,topology_clusters/* declareClusters */.eh)(inventory, inputs);
-        const hasClusters = declared.clusters.length > 0;
-        const unread = hasClusters ? await unreadFiles(files, location, playbookDir, inventory, declared.clusters) : [];
-        const ownPaths = hasClusters ? (0,variables_files/* filesToRead */.lG)(files.entries, [location], playbookDir) : [];
-        const hiddenReader = new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword, ownPaths);
-        const clusters = declared.clusters
-            .map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }))
-            .map((each) => (0,hidden_variables/* withHiddenFileProblems */.P)(each, inventory.groups, hiddenReader));
-        const candidate = { location, inventory, paths, clusters, isCertain: declared.isCertain };
-        if (hasClusters && !(areGuesses && isOtherYaml(candidate)))
-            found.push(candidate);
-        else if (inventory.problems.length > 0)
-            broken ??= candidate;
-        else if (hasHosts && (unclear === null || (hasK3sGroup(candidate) && !hasK3sGroup(unclear))))
-            unclear = candidate;
-    }
-    return { found, broken, unclear, paths: (0,variables_files/* filesToRead */.lG)(files.entries, plausible, playbookDir) };
-}
-function parseInventory({ path, files }, reader, playbookDir, tree) {
-    const inventory = new inventory_inventory/* Inventory */.r(files, reader, playbookDir, tree);
-    if (playbookDir !== null || !(0,deprecated/* usesDeprecatedController */.aA)(inventory))
-        return inventory;
-    const isFile = files.includes(path);
-    return new inventory_inventory/* Inventory */.r(files, reader, isFile ? (0,inventory_paths/* folderOf */.yS)(path) : path);
-}
-function isOtherYaml(candidate) {
-    const { inventory, clusters } = candidate;
-    return inventory.skipped.length > 0 && !clusters.some(({ valid }) => valid) && !hasK3sGroup(candidate);
-}
-function hasK3sGroup({ inventory }) {
-    return inventory.groups.named.some(({ name }) => (0,group_names/* isK3sName */.zS)(name));
-}
-function lacksGroup({ problems }) {
-    return problems.some(({ code }) => code === 'no-such-group');
-}
-function hasReadableCluster({ clusters }) {
-    return clusters.some(({ readable }) => readable);
-}
-function bestCandidates(candidates) {
-    const complete = prefer(candidates, ({ clusters }) => !clusters.some(lacksGroup));
-    const distinct = chooseDirectoryOrFiles(complete);
-    const real = prefer(distinct, ({ location }) => !(0,inventory_paths/* isExample */.tG)(location.path));
-    return prefer(real, ({ isCertain }) => isCertain);
-}
-function prefer(candidates, test) {
-    const preferred = candidates.filter(test);
-    return preferred.length > 0 ? preferred : candidates;
-}
-function chooseDirectoryOrFiles(candidates) {
-    const hasAgents = ({ clusters, isCertain }) => isCertain && clusters.some(({ hosts }) => hosts.some(({ role }) => role === 'agent'));
-    const filesIn = ({ location }) => candidates.filter((other) => other.location !== location && location.files.includes(other.location.path));
-    const replacesItsFiles = (directory) => hasAgents(directory) && !filesIn(directory).some(hasAgents);
-    const replaced = new Set(candidates.filter(replacesItsFiles).flatMap(filesIn));
-    return candidates.filter((each) => !replaced.has(each) && (filesIn(each).length === 0 || replacesItsFiles(each)));
-}
-
-// EXTERNAL MODULE: ./lib/fleet/inventory-search/not-found.js
-var not_found = __webpack_require__(21442);
-;// CONCATENATED MODULE: ./lib/fleet/inventory-search/search.js
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Wm: () => (/* binding */ searchForInventory),
+/* harmony export */   hd: () => (/* binding */ listInventories),
+/* harmony export */   mt: () => (/* binding */ readInventoryAt)
+/* harmony export */ });
+/* harmony import */ var _inventory_exports_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(28771);
+/* harmony import */ var _inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15360);
+/* harmony import */ var _inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71170);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96278);
+/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(6599);
+/* harmony import */ var _discovery_group_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35143);
+/* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(54248);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(89441);
+/* harmony import */ var _candidates_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22216);
+/* harmony import */ var _not_found_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(21442);
 
 
 
@@ -22768,38 +22723,38 @@ var not_found = __webpack_require__(21442);
 
 const ROUNDS = ['configured', 'previous', 'byName', 'others'];
 async function readInventoryAt(files, inputs, path) {
-    const location = (0,inventory_paths/* inventoryAt */.oW)(files.entries, path);
+    const location = (0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, path);
     if (location === null) {
-        const message = `The inventory ${path} is not in this commit. Correct the ${(0,option_names/* option */.uK)('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
+        const message = `The inventory ${path} is not in this commit. Correct the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .option */ .uK)('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
         return { code: 'no-inventory', message, file: null };
     }
-    const { found, broken, unclear, paths } = await scanSources(files, inputs, [location]);
-    return found[0] ?? broken ?? { ...(0,not_found/* noClusterProblem */.BX)(location.path, unclear), paths };
+    const { found, broken, unclear, paths } = await (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .scanSources */ .sQ)(files, inputs, [location]);
+    return found[0] ?? broken ?? { ...(0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .noClusterProblem */ .BX)(location.path, unclear), paths };
 }
 async function searchForInventory(files, inputs, previousPath, isEdited) {
     const { entries } = files;
-    const configs = (0,search_rounds/* configPaths */.hg)(entries);
-    const rounds = (0,search_rounds/* searchRounds */.me)(entries, await files.read(configs));
+    const configs = (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .configPaths */ .hg)(entries);
+    const rounds = (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .searchRounds */ .me)(entries, await files.read(configs));
     const search = new InventorySearch(files, inputs, rounds);
     const selected = await search.select(previousPath);
     const skipped = [...rounds.skipped.byName];
     if (search.scanned.has('others'))
         skipped.push(...rounds.skipped.others);
-    if ((0,not_found/* isNotFound */.c4)(selected)) {
-        const hint = skipped.length === 0 ? '' : ` ${(0,search_rounds/* describeSkipped */.At)(entries, skipped)}`;
+    if ((0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .isNotFound */ .c4)(selected)) {
+        const hint = skipped.length === 0 ? '' : ` ${(0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .describeSkipped */ .At)(entries, skipped)}`;
         const read = [...search.scanned.values()].flatMap(({ paths }) => paths);
         const paths = [...configs, ...read, ...(selected.paths ?? []), ...rounds.skipped.byName];
         return { ...selected, message: selected.message + hint, paths };
     }
     const warnings = await search.secondInventoryWarnings(selected.location, isEdited);
     if (skipped.length > 0 && !rounds.configured.includes(selected.location)) {
-        const message = (0,search_rounds/* describeSkipped */.At)(entries, skipped);
+        const message = (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .describeSkipped */ .At)(entries, skipped);
         warnings.push({ code: 'search-incomplete', message, file: null, line: null, hosts: [] });
     }
     return { ...withWarnings(selected, warnings), paths: [...configs, ...selected.paths] };
 }
 async function listInventories(files, inputs) {
-    const rounds = (0,search_rounds/* searchRounds */.me)(files.entries, await files.read((0,search_rounds/* configPaths */.hg)(files.entries)));
+    const rounds = (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .searchRounds */ .me)(files.entries, await files.read((0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .configPaths */ .hg)(files.entries)));
     return new InventorySearch(files, inputs, rounds).list();
 }
 class InventorySearch {
@@ -22814,7 +22769,7 @@ class InventorySearch {
     }
     async select(previousPath) {
         const first = await this.#selectByRounds(previousPath);
-        const mayBeOverruled = (0,not_found/* isNotFound */.c4)(first) ? first.code === 'several-inventories' : !isSetUp(first);
+        const mayBeOverruled = (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .isNotFound */ .c4)(first) ? first.code === 'several-inventories' : !isSetUp(first);
         if (!mayBeOverruled)
             return first;
         const [enabledBefore] = await this.#readEnabledBefore();
@@ -22823,26 +22778,26 @@ class InventorySearch {
         const enabled = await this.#findOnlyEnabled();
         if (enabled === null)
             return first;
-        return (0,not_found/* isNotFound */.c4)(first) || enabled.location.path !== first.location.path ? enabled : first;
+        return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .isNotFound */ .c4)(first) || enabled.location.path !== first.location.path ? enabled : first;
     }
     async list() {
         const { found: configured } = await this.#scan('configured', this.#rounds.configured);
         const known = configured.flatMap(({ location }) => location.files);
         const searched = await this.#findAll(({ files }) => !files.some((file) => known.includes(file)));
-        const real = chooseDirectoryOrFiles(searched).filter(({ location }) => !(0,inventory_paths/* isExample */.tG)(location.path));
-        return [...configured, ...real].filter(hasReadableCluster);
+        const real = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .chooseDirectoryOrFiles */ .VO)(searched).filter(({ location }) => !(0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(location.path));
+        return [...configured, ...real].filter(_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .hasReadableCluster */ .pR);
     }
     async secondInventoryWarnings(selected, isEdited) {
-        const isOtherEdited = ({ path, files }) => !(0,inventory_paths/* isExample */.tG)(path) && !files.some((file) => selected.files.includes(file)) && files.some(isEdited);
-        return bestCandidates(await this.#findAll(isOtherEdited))
-            .filter(hasReadableCluster)
+        const isOtherEdited = ({ path, files }) => !(0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(path) && !files.some((file) => selected.files.includes(file)) && files.some(isEdited);
+        return (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)(await this.#findAll(isOtherEdited))
+            .filter(_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .hasReadableCluster */ .pR)
             .map(({ location: { path } }) => {
-            const message = `${path} also contains a k3s cluster, but this run covers only ${selected.path}. Set the ${(0,option_names/* option */.uK)('inventory')}, with one run for each inventory.`;
+            const message = `${path} also contains a k3s cluster, but this run covers only ${selected.path}. Set the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .option */ .uK)('inventory')}, with one run for each inventory.`;
             return { code: 'second-inventory', message, namesFile: true, file: path, line: null, hosts: [] };
         });
     }
     async #selectByRounds(previousPath) {
-        const previous = previousPath === null ? null : (0,inventory_paths/* inventoryAt */.oW)(this.#files.entries, previousPath);
+        const previous = previousPath === null ? null : (0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(this.#files.entries, previousPath);
         const sources = { ...this.#rounds, previous: previous === null ? [] : [previous] };
         let withoutPinnedGroups = null;
         let examples = [];
@@ -22852,7 +22807,7 @@ class InventorySearch {
             const fixedPath = this.#findFixedPath(result);
             if (fixedPath !== undefined)
                 return readInventoryAt(this.#files, this.#inputs, fixedPath);
-            const best = bestCandidates(result.found);
+            const best = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)(result.found);
             const [first] = best;
             if (first === undefined) {
                 const isMeant = round === 'configured' || round === 'previous';
@@ -22864,52 +22819,52 @@ class InventorySearch {
                 withoutPinnedGroups = first;
                 continue;
             }
-            if (!(0,inventory_paths/* isExample */.tG)(first.location.path) || (round === 'configured' && (await this.#isExampleInUse(first))))
-                return best.length > 1 ? (0,not_found/* ambiguousInventories */.R_)(best) : this.#withStaticAlternatives(first);
+            if (!(0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(first.location.path) || (round === 'configured' && (await this.#isExampleInUse(first))))
+                return best.length > 1 ? (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .ambiguousInventories */ .R_)(best) : this.#withStaticAlternatives(first);
             if (examples.length === 0)
                 examples = best;
         }
         return withoutPinnedGroups ?? this.#fallBack(examples);
     }
     async #isExampleInUse(example) {
-        if (!(0,fleet/* hasEnabledCluster */.Ui)(example))
+        if (!(0,_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .hasEnabledCluster */ .Ui)(example))
             return false;
         const real = await this.#findOnlyEnabled();
         const enablingFile = findEnablingFile(example);
         return real === null || enablingFile === null || enablingFile !== findEnablingFile(real);
     }
     #findFixedPath({ found }) {
-        if (!found.some(({ inventory }) => (0,deprecated/* usesDeprecatedController */.aA)(inventory)))
+        if (!found.some(({ inventory }) => (0,_deprecated_js__WEBPACK_IMPORTED_MODULE_4__/* .usesDeprecatedController */ .aA)(inventory)))
             return undefined;
-        return deprecated/* FIXED_INVENTORY_PATHS */.jn.find((path) => (0,inventory_paths/* inventoryAt */.oW)(this.#files.entries, path) !== null);
+        return _deprecated_js__WEBPACK_IMPORTED_MODULE_4__/* .FIXED_INVENTORY_PATHS */ .jn.find((path) => (0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(this.#files.entries, path) !== null);
     }
     #fallBack(examples) {
         const { configured, missing } = this.#rounds;
         const [example] = examples;
-        const outranksExample = ({ location }) => example === undefined || (!(0,inventory_paths/* isExample */.tG)(location.path) && !configured.includes(example.location));
+        const outranksExample = ({ location }) => example === undefined || (!(0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(location.path) && !configured.includes(example.location));
         for (const [round, { broken, unclear }] of this.scanned) {
             if (round === 'others')
                 continue;
             if (broken !== null && outranksExample(broken) && isMeantAsInventory(broken))
                 return broken;
             if (unclear !== null && outranksExample(unclear))
-                return (0,not_found/* noClusterProblem */.BX)(unclear.location.path, unclear);
+                return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .noClusterProblem */ .BX)(unclear.location.path, unclear);
         }
         if (missing[0] !== undefined)
-            return (0,not_found/* missingConfiguredInventory */.Z8)(missing[0]);
+            return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .missingConfiguredInventory */ .Z8)(missing[0]);
         if (example === undefined)
-            return (0,not_found/* noInventoryProblem */.V4)();
-        return examples.length > 1 ? (0,not_found/* ambiguousInventories */.R_)(examples) : withExampleWarning(example);
+            return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .noInventoryProblem */ .V4)();
+        return examples.length > 1 ? (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .ambiguousInventories */ .R_)(examples) : withExampleWarning(example);
     }
     async #readEnabledBefore() {
         const { enabledBefore } = this.#inputs;
-        const location = enabledBefore ? (0,inventory_paths/* inventoryAt */.oW)(this.#files.entries, enabledBefore) : null;
+        const location = enabledBefore ? (0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(this.#files.entries, enabledBefore) : null;
         return location === null ? [] : (await this.#scan('previous', [location])).found;
     }
     async #findOnlyEnabled() {
         const named = this.scanned.get('byName') ?? (await this.#scan('byName', this.#rounds.byName));
         const guessed = this.scanned.get('others') ?? (await this.#scan('others', this.#rounds.others));
-        const [only, another] = bestCandidates([...named.found, ...guessed.found]).filter((each) => !(0,inventory_paths/* isExample */.tG)(each.location.path) && (0,fleet/* hasEnabledCluster */.Ui)(each));
+        const [only, another] = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)([...named.found, ...guessed.found]).filter((each) => !(0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(each.location.path) && (0,_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .hasEnabledCluster */ .Ui)(each));
         return only !== undefined && another === undefined ? only : null;
     }
     async #withStaticAlternatives(selected) {
@@ -22917,12 +22872,12 @@ class InventorySearch {
         const dynamic = dynamicIn(selected);
         if (dynamic === undefined)
             return selected;
-        const isUsable = (each) => dynamicIn(each) === undefined && !(0,inventory_paths/* isExample */.tG)(each.location.path) && hasReadableCluster(each);
-        const usable = bestCandidates((await this.#findAll(() => true)).filter(isUsable));
+        const isUsable = (each) => dynamicIn(each) === undefined && !(0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(each.location.path) && (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .hasReadableCluster */ .pR)(each);
+        const usable = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)((await this.#findAll(() => true)).filter(isUsable));
         if (usable.length === 0)
             return selected;
-        const choices = usable.map(({ location }) => `"${(0,option_names/* bareOptionValue */.NK)('inventory', location.path)}"`).join(' or ');
-        const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${(0,option_names/* optionNoun */.Ev)()} ${choices}. Otherwise run ${(0,inventory_exports/* quoteExportCommand */.gG)(dynamic.file ?? '')}.`;
+        const choices = usable.map(({ location }) => `"${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOptionValue */ .NK)('inventory', location.path)}"`).join(' or ');
+        const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionNoun */ .Ev)()} ${choices}. Otherwise run ${(0,_inventory_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteExportCommand */ .gG)(dynamic.file ?? '')}.`;
         const paths = usable.flatMap((each) => each.paths);
         return { code: 'not-read', message, namesFile: true, file: dynamic.file, paths };
     }
@@ -22932,14 +22887,14 @@ class InventorySearch {
         return [...named.found, ...guessed.found];
     }
     #scan(round, sources) {
-        return scanSources(this.#files, this.#inputs, sources, round === 'others');
+        return (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .scanSources */ .sQ)(this.#files, this.#inputs, sources, round === 'others');
     }
 }
 function findEnablingFile({ clusters }) {
-    return clusters.find(({ isEnabled }) => isEnabled)?.hosts[0]?.sources.get(variables/* ENABLED */.ez)?.file ?? null;
+    return clusters.find(({ isEnabled }) => isEnabled)?.hosts[0]?.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ENABLED */ .ez)?.file ?? null;
 }
 function hasOnlyForeignPins({ isCertain, inventory, clusters }) {
-    return !isCertain && inventory.defines(variables/* PINS */.$x) && clusters.every(lacksGroup);
+    return !isCertain && inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PINS */ .$x) && clusters.every(_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .lacksGroup */ ._O);
 }
 function isMeantAsInventory({ location, inventory: { problems, groups } }) {
     const hasUsualName = /(?:^|\/)(?:hosts|inventory)(?:\.\w+)?$/.test(location.path);
@@ -22947,10 +22902,10 @@ function isMeantAsInventory({ location, inventory: { problems, groups } }) {
         return true;
     if (problems.some(({ code }) => code !== 'bad-structure'))
         return true;
-    return groups.named.some(({ name }) => (0,group_names/* isK3sName */.zS)(name) || (0,group_names/* parseRoleGroupName */.UL)(name) !== null);
+    return groups.named.some(({ name }) => (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_5__/* .isK3sName */ .zS)(name) || (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_5__/* .parseRoleGroupName */ .UL)(name) !== null);
 }
 function isSetUp({ inventory, clusters }) {
-    const hasVariables = inventory.defines(variables/* ENABLED */.ez) || inventory.defines(variables/* PINS */.$x);
+    const hasVariables = inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ENABLED */ .ez) || inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PINS */ .$x);
     const mayBeEnabled = inventory.problems.length > 0 || clusters.some(({ isEnabled }) => isEnabled !== false);
     return hasVariables || mayBeEnabled;
 }
@@ -23132,7 +23087,7 @@ function inDeclaredOrder(flag, values, { order }) {
 /* harmony import */ var _inventory_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15360);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
 /* harmony import */ var _inventory_search_not_found_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(21442);
-/* harmony import */ var _inventory_search_search_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51263);
+/* harmony import */ var _inventory_search_search_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52052);
 /* harmony import */ var _topology_clusters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69742);
 
 
@@ -23186,7 +23141,8 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 /* harmony export */   kL: () => (/* binding */ spellForInventory),
 /* harmony export */   pb: () => (/* binding */ declareVersion),
 /* harmony export */   uP: () => (/* binding */ addAgentBeforeApply),
-/* harmony export */   wq: () => (/* binding */ addAgentThrough)
+/* harmony export */   wq: () => (/* binding */ addAgentThrough),
+/* harmony export */   xp: () => (/* binding */ adviseUpgradeByHand)
 /* harmony export */ });
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
@@ -23252,7 +23208,10 @@ function spellForInventory(host, version) {
     return variable === _tools_js__WEBPACK_IMPORTED_MODULE_5__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
 }
 function adviseOnOldVersion(host) {
-    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .OLDEST_SUPPORTED */ .nq}. Upgrade it without fleet-role, one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).guide)}.`;
+    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .OLDEST_SUPPORTED */ .nq}. ${adviseUpgradeByHand(host)}`;
+}
+function adviseUpgradeByHand(host) {
+    return `Upgrade it without fleet-role, one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).guide)}.`;
 }
 function declareVersion(host, example) {
     const release = `to an exact release, such as ${spellForInventory(host, example)}, and commit it.`;
@@ -27381,6 +27340,29 @@ function withHostNames(stored, hosts) {
 
 /***/ }),
 
+/***/ 50381:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   m: () => (/* binding */ keyNames),
+/* harmony export */   q: () => (/* binding */ readWorkflowAccess)
+/* harmony export */ });
+function keyNames(suffix) {
+    return {
+        privateKey: `FLEET_SSH_KEY${suffix}`,
+        publicKey: `FLEET_SSH_PUBLIC_KEY${suffix}`,
+        knownHosts: `FLEET_KNOWN_HOSTS${suffix}`,
+    };
+}
+function readWorkflowAccess(env, { sshPrivateKey }) {
+    const tail = /^fleet-role(-[a-z\d-]+)(?: nightly)?$/.exec(env.GITHUB_WORKFLOW ?? '')?.[1] ?? '';
+    const { privateKey, knownHosts } = keyNames(tail.replaceAll('-', '_').toUpperCase());
+    return { hasKey: sshPrivateKey !== null, keySecret: privateKey, knownHostsVariable: knownHosts };
+}
+
+
+/***/ }),
+
 /***/ 37754:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -27451,7 +27433,7 @@ function relevantLines(log, options = {}) {
     const mayBeRefusal = isK3sLog && ranked.length > 0 && !ranked.includes(last) && !PROGRAM_LINE.test(last);
     const chosen = (mayBeRefusal ? ranked.toSpliced(1, 0, last) : ranked).slice(0, maxLines);
     const relevant = chosen.length > 0 ? lines.filter((line) => chosen.includes(line)) : lines.slice(-maxLines);
-    return relevant.map(_remote_output_js__WEBPACK_IMPORTED_MODULE_1__/* .shortenLine */ .a);
+    return relevant.map(_remote_output_js__WEBPACK_IMPORTED_MODULE_1__/* .shortenLine */ .a0);
 }
 function findLikeliestLine(lines) {
     return takeTurns(lines)[0] ?? lines.at(-1);
@@ -27492,8 +27474,10 @@ async function rememberContainerSecrets(connection, host, container) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   T: () => (/* binding */ firstLine),
-/* harmony export */   a: () => (/* binding */ shortenLine)
+/* harmony export */   CK: () => (/* binding */ fieldIn),
+/* harmony export */   TM: () => (/* binding */ firstLine),
+/* harmony export */   a0: () => (/* binding */ shortenLine),
+/* harmony export */   aC: () => (/* binding */ valuesIn)
 /* harmony export */ });
 /* harmony import */ var _redact_secrets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13473);
 
@@ -27512,6 +27496,12 @@ function firstLine(text) {
 function shortenLine(line) {
     return line.length > 400 ? `${line.slice(0, 200)}…${line.slice(-200)}` : line;
 }
+function valuesIn(records, key) {
+    return records.filter((each) => each.startsWith(`${key} `)).map((each) => each.slice(key.length + 1));
+}
+function fieldIn(output, key) {
+    return new RegExp(`^${key} (.*)$`, 'm').exec(output)?.[1] ?? '';
+}
 
 
 /***/ }),
@@ -27525,7 +27515,9 @@ function shortenLine(line) {
 /* harmony export */   eF: () => (/* binding */ maskTrailingText),
 /* harmony export */   fp: () => (/* binding */ redactSecrets)
 /* harmony export */ });
+/* harmony import */ var _text_patterns_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(41992);
 /* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
+
 
 const MASK = '***';
 const knownSecrets = new Set();
@@ -27573,10 +27565,7 @@ function firstOccurrence(phrase, character = '.') {
     const repeatedPhrase = `${phrase}${character}*?${phrase}`;
     return `${phrase}(?<!${repeatedPhrase})`;
 }
-function anyOf(...patterns) {
-    return patterns.join('|');
-}
-const ENV_SYNTAX_ERROR = new RegExp(anyOf(/unterminated quoted value/.source, `${firstOccurrence('unexpected character ')}.* in variable name`, 'key cannot contain', 'invalid template', `${firstOccurrence('(?:read|load) ')}.*: required variable`), 'i');
+const ENV_SYNTAX_ERROR = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/unterminated quoted value/, `${firstOccurrence('unexpected character ')}.* in variable name`, 'key cannot contain', 'invalid template', `${firstOccurrence('(?:read|load) ')}.*: required variable`), 'i');
 const UNREADABLE_FILE = new RegExp(`${firstOccurrence('failed to (?:read|load) ', '[^:\\n]')}([^:\\n]+):`, 'i');
 function describeEnvSyntaxError(text) {
     const file = UNREADABLE_FILE.exec(text)?.[1] ?? '.env';
@@ -27587,7 +27576,7 @@ function describeEnvSyntaxError(text) {
 const ENV_ERROR_WITH_SOURCE = new RegExp(`(${ENV_SYNTAX_ERROR.source})[: ].*`, 'gi');
 const INTERPOLATION_ERROR = /(invalid interpolation format for [\w.[\]-]*[\w\]]).*/s;
 const UNSET_VARIABLE_WARNING = new RegExp(`^.*${firstOccurrence('level=warning msg="The ')}.* variable is not set.*\\n?`, 'gm');
-const YAML_ERROR = anyOf(/yaml: (?:unknown anchor|cannot decode|invalid map key)/.source, /cannot unmarshal !!\w+/.source, /mapping key/.source, /non-string key/.source, /additional propert(?:y|ies)/.source, /invalid (?:spec|containerPort|hostPort):/.source);
+const YAML_ERROR = (0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/yaml: (?:unknown anchor|cannot decode|invalid map key)/, /cannot unmarshal !!\w+/, /mapping key/, /non-string key/, /additional propert(?:y|ies)/, /invalid (?:spec|containerPort|hostPort):/);
 const YAML_ERROR_WITH_SOURCE = new RegExp(`(${YAML_ERROR}) .*`, 'gi');
 function maskQuotedSource(text) {
     return text
@@ -27599,15 +27588,15 @@ function maskQuotedSource(text) {
 const K3S_TOKEN = `${firstOccurrence('K10', '\\w')}\\w+::\\S+`;
 const MESH_KEY = /\b[th]skey-[\w-]+/.source;
 const BOOTSTRAP_TOKEN = /\b[a-z0-9]{6}\.[a-z0-9]{16}\b/.source;
-const ANY_TOKEN = new RegExp(anyOf(K3S_TOKEN, MESH_KEY, BOOTSTRAP_TOKEN), 'g');
+const ANY_TOKEN = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(K3S_TOKEN, MESH_KEY, BOOTSTRAP_TOKEN), 'g');
 const URL_CREDENTIALS = /(?<=:\/\/)[^\s/]+(?=@)/g;
 const SECRET_WORD = '(?:token|password|secret|key)';
 const ASSIGNMENT = /\\?"?(?:=|: ?)/.source;
 const WAS_AN_OPTION = /(?<=--[\w-]* )/.source;
-const SECRET_LABEL = anyOf(`${SECRET_WORD}${ASSIGNMENT}`, `${SECRET_WORD} ${WAS_AN_OPTION}`, /\b(?:Bearer|Basic) (?!(?:token|auth)\b)/.source);
+const SECRET_LABEL = (0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(`${SECRET_WORD}${ASSIGNMENT}`, `${SECRET_WORD} ${WAS_AN_OPTION}`, /\b(?:Bearer|Basic) (?!(?:token|auth)\b)/);
 const FILE_ERROR = /no such file|permission denied|no space left|read-only file system|is a directory/.source;
 const WRAPPED_ERROR = /(?<=\b(?:failed|unable) to(?: [a-z]{1,20}){2,5}: )(?:(?:[a-z]+|x509):? |https?:\/\/)/.source;
-const SECRET_VALUE = anyOf(/\\?"[^"\n]*"/.source, /'[^'\n]*'/.source, /\\?["'].*/.source, /\S+/.source);
+const SECRET_VALUE = (0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\\?"[^"\n]*"/, /'[^'\n]*'/, /\\?["'].*/, /\S+/);
 const LABELLED_SECRET = new RegExp(`(${SECRET_LABEL})(?!${FILE_ERROR}|${WRAPPED_ERROR})(?:${SECRET_VALUE})`, 'gi');
 
 
@@ -31255,9 +31244,13 @@ const STATUS_CODES = (/* unused pure expression or super */ null && ([
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   l: () => (/* binding */ MAINTENANCE_MODES)
+/* harmony export */   l: () => (/* binding */ MAINTENANCE_MODES),
+/* harmony export */   v: () => (/* binding */ isRecordOf)
 /* harmony export */ });
 const MAINTENANCE_MODES = ['restart', 'upgrade'];
+function isRecordOf(record, { mode, host }) {
+    return record.mode === mode && record.host === host;
+}
 
 
 /***/ }),
@@ -32050,16 +32043,13 @@ var end_state = __webpack_require__(32653);
 var run_kind = __webpack_require__(35855);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/repair.js
 var repair = __webpack_require__(59310);
-// EXTERNAL MODULE: ./lib/plan/restart/node-restart-finish.js
-var node_restart_finish = __webpack_require__(56093);
-// EXTERNAL MODULE: ./lib/operations/refusal.js
-var refusal = __webpack_require__(35454);
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
 var node_restart = __webpack_require__(13989);
+// EXTERNAL MODULE: ./lib/operations/refusal.js
+var refusal = __webpack_require__(35454);
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart-checks.js
 var node_restart_checks = __webpack_require__(85315);
 ;// CONCATENATED MODULE: ./lib/plan/restart/rollout.js
-
 
 
 
@@ -32078,7 +32068,7 @@ function needsRolloutRestart(host) {
 function isRolloutDue(facts, host) {
     if (!needsRolloutRestart(host))
         return false;
-    const isRestartOpen = host.isCordonedByUs || (0,node_restart_finish/* awaitsWorkloads */.E)(facts, host);
+    const isRestartOpen = host.isCordonedByUs || (0,node_restart/* awaitsWorkloads */.EX)(facts, host);
     return !(isRestartOpen && facts.hosts.some((each) => each.changesMembership));
 }
 function planRepair(facts, host, why) {
@@ -32161,9 +32151,9 @@ function planCompletion(facts, host) {
         return (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(host, taintAction, "The Node's taints must match its role.")]);
     if (isRolloutDue(facts, host))
         return planRollout(facts, host);
-    const canReturnToService = (host.isCordonedByUs && host.isInService) || (0,node_restart_finish/* awaitsWorkloads */.E)(facts, host);
+    const canReturnToService = (host.isCordonedByUs && host.isInService) || (0,node_restart/* awaitsWorkloads */.EX)(facts, host);
     if (canReturnToService) {
-        return (0,host_plan/* proceed */.rj)((0,node_restart_finish/* finishRestart */.B)(facts, host).map((action) => (0,host_plan/* step */.PM)(host, action, 'The node can run pods again.')));
+        return (0,host_plan/* proceed */.rj)((0,node_restart/* finishRestart */.BM)(facts, host).map((action) => (0,host_plan/* step */.PM)(host, action, 'The node can run pods again.')));
     }
     return checkActivated(host);
 }
@@ -33378,8 +33368,8 @@ function assumeServiceState(role, runningRole, declaredRole) {
 
 // EXTERNAL MODULE: ./lib/plan/next-apply/plan-next-apply.js + 1 modules
 var plan_next_apply = __webpack_require__(33355);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
-var next_steps = __webpack_require__(27018);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 11 modules
+var next_steps = __webpack_require__(8456);
 // EXTERNAL MODULE: ./lib/plan/notes/join-urls.js
 var join_urls = __webpack_require__(74848);
 // EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/failed-voters.js
@@ -33645,10 +33635,10 @@ var step_properties = __webpack_require__(33378);
 var maintenance_progress = __webpack_require__(24136);
 // EXTERNAL MODULE: ./lib/plan/recovery/abandon.js
 var abandon = __webpack_require__(67354);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/match-record.js
+var match_record = __webpack_require__(78506);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/outcome.js
 var outcome = __webpack_require__(6899);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
-var select_hosts = __webpack_require__(93041);
 // EXTERNAL MODULE: ./lib/plan/outline/goals.js
 var outline_goals = __webpack_require__(76250);
 ;// CONCATENATED MODULE: ./lib/plan/outline/purpose.js
@@ -33692,7 +33682,7 @@ function maintenanceGoal(facts, request, steps) {
         request,
         versions: [...new Set(versions)],
         previousVersions: [...new Set(hosts.flatMap((name) => facts.host(name)?.node?.version ?? []))],
-        replacedTarget: record !== null && (0,select_hosts/* retargetsRecord */.X4)(facts, request, record) ? record.target : null,
+        replacedTarget: record !== null && (0,match_record/* retargetsRecord */.X4)(facts, request, record) ? record.target : null,
         isOrdered: facts.state.observed.isLive,
         outcome: (0,outcome/* computeOutcome */.S)(facts, steps),
     };
@@ -34278,7 +34268,7 @@ function findChangeSituation(input, scope, isLocked) {
 
 /***/ }),
 
-/***/ 27018:
+/***/ 8456:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -34324,10 +34314,7 @@ var rules_blockers = __webpack_require__(86884);
 var host_blockers = __webpack_require__(60217);
 // EXTERNAL MODULE: ./lib/diagnosis/host/installation.js
 var installation = __webpack_require__(32014);
-// EXTERNAL MODULE: ./lib/state/host-facts.js
-var host_facts = __webpack_require__(80921);
 ;// CONCATENATED MODULE: ./lib/plan/apply/fence-before-installation.js
-
 
 
 function planFencesBeforeInstallation(facts) {
@@ -34335,9 +34322,9 @@ function planFencesBeforeInstallation(facts) {
         return [];
     const steps = [];
     for (const host of facts.hosts) {
-        const isServer = (0,host_facts/* isUnprovisionedServer */.B)(host) && (0,installation/* canFenceBeforeInstallation */.rR)(facts, host);
-        if (!isServer && !(0,installation/* canGuardAgent */.TM)(facts, host))
+        if (!(0,installation/* needsGuardsBeforeInstallation */.JD)(facts, host) || !(0,installation/* canFenceBeforeInstallation */.rR)(facts, host))
             continue;
+        const isServer = host.desiredRole === 'server';
         const role = isServer ? 'nobody' : 'agent';
         const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;
         if (!host.current?.hasGuards)
@@ -34356,8 +34343,8 @@ var host_steps = __webpack_require__(64276);
 var step_properties = __webpack_require__(33378);
 // EXTERNAL MODULE: ./lib/state/lost-hosts/dead-voters.js
 var dead_voters = __webpack_require__(55988);
-// EXTERNAL MODULE: ./lib/plan/restart/node-restart-finish.js
-var node_restart_finish = __webpack_require__(56093);
+// EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
+var node_restart = __webpack_require__(13989);
 // EXTERNAL MODULE: ./lib/plan/apply/agent-repairs.js
 var agent_repairs = __webpack_require__(89258);
 ;// CONCATENATED MODULE: ./lib/plan/apply/priorities.js
@@ -34420,7 +34407,7 @@ function classifyReplacement(facts, host) {
     return host.isTakenOut ? 'taken-out' : null;
 }
 function classifyInterruptedWork(facts, { host, next }) {
-    const isOutOfService = host.isCordonedByUs || host.hasFenceFile || (0,node_restart_finish/* awaitsWorkloads */.E)(facts, host);
+    const isOutOfService = host.isCordonedByUs || host.hasFenceFile || (0,node_restart/* awaitsWorkloads */.EX)(facts, host);
     if (!isOutOfService && !host.isUnverified)
         return null;
     if (host.pendingActivation !== null && next.refused !== null)
@@ -34478,7 +34465,7 @@ function mustRunSerially(facts, host) {
 function hasRestartToDoOrFinish(facts, host) {
     const awaitsRollout = host.pendingActivation !== null;
     const isRestarting = host.node?.beforeRestart !== undefined;
-    return (0,node_restart_finish/* awaitsWorkloads */.E)(facts, host) || awaitsRollout || isRestarting;
+    return (0,node_restart/* awaitsWorkloads */.EX)(facts, host) || awaitsRollout || isRestarting;
 }
 function isServerEnteringService(host) {
     if (host.desiredRole !== 'server')
@@ -34727,15 +34714,11 @@ var select_hosts = __webpack_require__(93041);
 
 
 function nodeOperationBlockers(facts) {
-    const blockers = checkCluster(facts);
+    let blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
+    if (blockers.length === 0)
+        blockers = facts.members.isApiUp ? checkAdopted(facts) : (0,rules_blockers/* checkClusterExists */.xf)(facts);
     const hasBegun = facts.state.observed.done.length > 0;
     return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
-}
-function checkCluster(facts) {
-    const blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
-    if (blockers.length > 0)
-        return blockers;
-    return facts.members.isApiUp ? checkAdopted(facts) : (0,rules_blockers/* checkClusterExists */.xf)(facts);
 }
 function checkAdopted({ isAdopted, hosts, state }) {
     if (isAdopted)
@@ -34772,21 +34755,21 @@ function checkUpgrade(facts, { mode }, host, queue) {
     if (!command_properties/* COMMANDS */.Lo[mode].upgrades)
         return [];
     const { name, role, k3sVersion: declared } = host.host;
-    const target = (0,select_hosts/* targetVersionOf */.FO)(host);
-    if (target === null) {
+    const target = (0,progress/* targetVersionOf */.FO)(host);
+    if (target === '') {
         const example = host.node?.version ?? 'v1.34.1+k3s1';
         const fix = (0,advice/* declareVersion */.pb)(host.host, example);
         const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
         return (0,node_restart_checks/* refuse */.TR)('no-target-version', host, message);
     }
-    if (role === 'server' || (0,node_restart_checks/* runsVersion */.hu)(host, target) || (0,progress/* runsNewerVersion */.iM)(host))
+    if (role === 'server' || (0,progress/* runsVersion */.hu)(host) || (0,progress/* runsNewerVersion */.iM)(host))
         return [];
     const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === name;
     if (isRepair && queue[0] === host)
         return (0,failed_node/* checkAgentAheadOfServers */.a)(facts, host);
     for (const [server, running] of (0,out_of_turn/* serverVersions */.H)(facts)) {
         const queued = queue.find((each) => each.name === server);
-        const version = (queued && (0,select_hosts/* targetVersionOf */.FO)(queued)) ?? running;
+        const version = (queued && (0,progress/* targetVersionOf */.FO)(queued)) || running;
         if (!(0,k3s_version/* isOlderThan */.UM)(version, target))
             continue;
         const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
@@ -34826,8 +34809,6 @@ function checkPreserved(facts, host, record) {
     return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)(rollout));
 }
 
-// EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
-var node_restart = __webpack_require__(13989);
 ;// CONCATENATED MODULE: ./lib/plan/drain.js
 
 
@@ -34875,47 +34856,17 @@ function planTakeOut(facts, host, isBrokenAgent) {
 var recovery_blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/steps.js + 1 modules
 var steps = __webpack_require__(52260);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
+var after_apply = __webpack_require__(92000);
 // EXTERNAL MODULE: ./lib/state/upgrade/way-back.js
 var way_back = __webpack_require__(4181);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
-var after_apply = __webpack_require__(92000);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/build-restart.js
 var build_restart = __webpack_require__(75913);
-;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/out-of-turn.js
-
-
-
-
-
-
-
-
-
-function planOutOfTurn(facts, request, host) {
-    const restart = { ...(0,build_restart/* buildRestart */.cI)(host, request), isRepair: true };
-    if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
-        const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...checkQueue(facts, request, [host])];
-        if (refused.length === 0 && host.keepsExiting)
-            refused.push(...(0,failed_node/* checkPathOfFailedNode */.M)(facts, host));
-        if (refused.length > 0)
-            return (0,host_plan/* stop */.ds)(refused);
-        const snapshot = (0,build_restart/* planSnapshot */._b)(facts, request, [host]);
-        if (snapshot.length > 0)
-            return (0,host_plan/* runSteps */.rl)(snapshot);
-        const before = { ...(0,maintenance_progress/* nodeBeforeRestart */.Lb)(host), target: restart.action.version };
-        const preparation = host.did('record-node') ? [] : [{ action: 'record-node', before }];
-        return (0,node_restart/* beginRestart */.D5)(facts, { ...restart, preparation });
-    }
-    const before = host.node?.beforeRestart ?? {};
-    const hasBegun = host.wasStarted || before.target !== undefined;
-    if (!hasBegun || host.isTakenOut || host.did('await-workloads'))
-        return (0,host_plan/* stop */.ds)([]);
-    return (0,node_restart/* verifyRestart */.Nb)(facts, restart, before) ?? (0,host_plan/* batch */.vA)(host.name, restart.why, ...(0,node_restart_finish/* finishRestart */.B)(facts, host));
-}
-
-;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/restart-and-upgrade.js
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/match-record.js
+var match_record = __webpack_require__(78506);
+;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/beginning.js
 
 
 
@@ -34927,35 +34878,6 @@ function planOutOfTurn(facts, request, host) {
 
 
 
-
-
-
-
-
-
-
-function planMaintenance(facts, contacted, request) {
-    const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
-    if (record !== null && request.abandons)
-        return planAbandonment(facts, record);
-    const blockers = nodeOperationBlockers(facts);
-    if (blockers.length > 0)
-        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
-    if (request.abandons)
-        return (0,host_plan/* stop */.ds)([]);
-    const named = facts.host(request.host ?? '');
-    if (named?.entry.isOutOfTurn)
-        return planOutOfTurn(facts, request, named);
-    const hasBegun = facts.state.observed.done.some(({ action }) => action !== 'restart-service');
-    const needsOperator = request.followsApply && !hasBegun ? (0,after_apply/* checkUnattended */.Je)(facts) : [];
-    if (needsOperator.length > 0)
-        return (0,host_plan/* stop */.ds)(needsOperator);
-    if (record === null)
-        return hasBegun ? (0,host_plan/* stop */.ds)(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
-    if ((0,select_hosts/* retargetsRecord */.X4)(facts, request, record))
-        return planNewTarget(facts, contacted, request, record);
-    return planContinuation(facts, request, record);
-}
 function anyServerName({ members }) {
     return members.apiServers[0]?.name ?? '';
 }
@@ -34990,13 +34912,17 @@ function writeRecord(facts, request, first, record) {
     ];
 }
 function buildRecord(facts, request, queue) {
+    const { mode, host, usesCommand } = request;
     return {
-        ...(0,select_hosts/* buildInvocation */.J8)(facts, request),
+        mode,
+        host,
+        usesCommand,
+        target: (0,match_record/* findTarget */.FB)(facts, request),
         ...(request.allowsUnchanged && { allowsUnchanged: true }),
         clusters: request.clusters,
         snapshot: null,
         finished: [],
-        pending: queue.map(({ name }) => name),
+        pending: (0,lists/* namesOf */.eZ)(queue),
         active: null,
     };
 }
@@ -35010,10 +34936,8 @@ function planNewTarget(facts, contacted, request, earlier) {
         if (outdated.some((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host)))
             return planBeginning(facts, contacted, request);
         const record = buildRecord(facts, request, outdated);
-        return (0,host_plan/* batch */.vA)(anyServerName(facts), 'The declared k3s version has changed.', {
-            action: 'record-maintenance',
-            record,
-        });
+        const why = 'The declared k3s version has changed.';
+        return (0,host_plan/* batch */.vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
     }
     const unseen = (0,host_blockers/* accessBlocker */.fo)(facts, failed);
     if (unseen !== null)
@@ -35035,8 +34959,24 @@ function awaitDeadline(facts, { active }) {
     const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
     return (0,host_plan/* batch */.vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
 }
+
+;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/continuation.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
 function planContinuation(facts, request, record) {
-    if (!(0,select_hosts/* continuesRecord */.eq)(facts, request, record))
+    if (!(0,match_record/* continuesRecord */.eq)(facts, request, record))
         return (0,host_plan/* stop */.ds)([(0,maintenance_unfinished/* describeUnfinished */.ds)(facts, record, request)]);
     const extension = planExtension(facts, request, record);
     if (extension !== null)
@@ -35074,10 +35014,8 @@ function planExtension(facts, request, record) {
         return null;
     const finished = record.finished.filter((name) => !missing.includes(name));
     const extended = { ...record, finished, pending: [...record.pending, ...missing] };
-    return (0,host_plan/* batch */.vA)(missing[0], 'The node lacks the declared k3s version.', {
-        action: 'record-maintenance',
-        record: extended,
-    });
+    const why = 'The node lacks the declared k3s version.';
+    return (0,host_plan/* batch */.vA)(missing[0], why, { action: 'record-maintenance', record: extended });
 }
 function recheckQueue(facts, request, next, queue) {
     const isEarlyInRun = facts.hosts.filter((each) => each.wasStarted).length <= 1;
@@ -35088,13 +35026,12 @@ function needsRepeat(host, request, record) {
     if (host.wasStarted)
         return false;
     const { active } = record;
-    const { role } = host.host;
     const wasCutShort = active.deadline !== null || active.isLate;
     if (record.allowsUnchanged && wasCutShort)
         return true;
     if (active.failed || isUnchanged(host, active))
         return true;
-    if (!host.isUp(role) || host.keepsExiting)
+    if (!host.isUp(host.host.role) || host.keepsExiting)
         return true;
     if (host.did('await-ready'))
         return (0,select_hosts/* needsUpgrade */.CN)(host, request);
@@ -35112,13 +35049,13 @@ function planVerification(facts, request, host, record) {
 }
 function finishHost(facts, request, host, record) {
     const { active, finished, unchanged = [] } = record;
-    const pending = (0,select_hosts/* stillListed */.Ws)(facts, record.pending).filter((name) => name !== host.name);
+    const pending = (0,select_hosts/* listPendingNames */.s5)(facts, record).filter((name) => name !== host.name);
     let updated = { ...record, pending, finished: [...finished, host.name], active: null };
     const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
     if (keptRunning)
         updated = { ...updated, unchanged: [...unchanged, host.name] };
     const why = (0,build_restart/* describeReason */.Gk)(host, request);
-    const finish = host.isTakenOut ? [] : (0,node_restart_finish/* finishRestart */.B)(facts, host);
+    const finish = host.isTakenOut ? [] : (0,node_restart/* finishRestart */.BM)(facts, host);
     return (0,host_plan/* batch */.vA)(host.name, why, ...finish, { action: 'record-maintenance', record: updated });
 }
 function planEnd(facts, record, deferred) {
@@ -35138,7 +35075,7 @@ function checkFinished(facts, request) {
         return [{ code: 'not-verified', message, hosts: [] }];
     }
     const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request).filter((host) => (0,select_hosts/* needsUpgrade */.CN)(host, request));
-    return [...(0,end_state/* checkEndState */.$j)(facts), ...outdated.flatMap((host) => (0,node_restart_checks/* refuseVersion */.tt)(host, (0,select_hosts/* targetVersionOf */.FO)(host)))];
+    return [...(0,end_state/* checkEndState */.$j)(facts), ...outdated.flatMap((host) => (0,node_restart_checks/* refuseVersion */.tt)(host, (0,progress/* targetVersionOf */.FO)(host)))];
 }
 function planAbandonment(facts, record) {
     const [host] = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record);
@@ -35152,6 +35089,70 @@ function planAbandonment(facts, record) {
     }
     actions.push({ action: 'end-maintenance', halts: record.target });
     return (0,host_plan/* batch */.vA)(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
+}
+
+;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/out-of-turn.js
+
+
+
+
+
+
+
+
+function planOutOfTurn(facts, request, host) {
+    const restart = { ...(0,build_restart/* buildRestart */.cI)(host, request), isRepair: true };
+    if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
+        const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...checkQueue(facts, request, [host])];
+        if (refused.length === 0 && host.keepsExiting)
+            refused.push(...(0,failed_node/* checkPathOfFailedNode */.M)(facts, host));
+        if (refused.length > 0)
+            return (0,host_plan/* stop */.ds)(refused);
+        const snapshot = (0,build_restart/* planSnapshot */._b)(facts, request, [host]);
+        if (snapshot.length > 0)
+            return (0,host_plan/* runSteps */.rl)(snapshot);
+        const before = { ...(0,maintenance_progress/* nodeBeforeRestart */.Lb)(host), target: restart.action.version };
+        const preparation = host.did('record-node') ? [] : [{ action: 'record-node', before }];
+        return (0,node_restart/* beginRestart */.D5)(facts, { ...restart, preparation });
+    }
+    const before = host.node?.beforeRestart ?? {};
+    const hasBegun = host.wasStarted || before.target !== undefined;
+    if (!hasBegun || host.isTakenOut || host.did('await-workloads'))
+        return (0,host_plan/* stop */.ds)([]);
+    return (0,node_restart/* verifyRestart */.Nb)(facts, restart, before) ?? (0,host_plan/* batch */.vA)(host.name, restart.why, ...(0,node_restart/* finishRestart */.BM)(facts, host));
+}
+
+;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/restart-and-upgrade.js
+
+
+
+
+
+
+
+
+
+function planMaintenance(facts, contacted, request) {
+    const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
+    if (record !== null && request.abandons)
+        return planAbandonment(facts, record);
+    const blockers = nodeOperationBlockers(facts);
+    if (blockers.length > 0)
+        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
+    if (request.abandons)
+        return (0,host_plan/* stop */.ds)([]);
+    const named = facts.host(request.host ?? '');
+    if (named?.entry.isOutOfTurn)
+        return planOutOfTurn(facts, request, named);
+    const hasBegun = facts.state.observed.done.some(({ restoresApi }) => !restoresApi);
+    const needsOperator = request.followsApply && !hasBegun ? (0,after_apply/* checkUnattended */.Je)(facts) : [];
+    if (needsOperator.length > 0)
+        return (0,host_plan/* stop */.ds)(needsOperator);
+    if (record === null)
+        return hasBegun ? (0,host_plan/* stop */.ds)(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
+    if ((0,match_record/* retargetsRecord */.X4)(facts, request, record))
+        return planNewTarget(facts, contacted, request, record);
+    return planContinuation(facts, request, record);
 }
 
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
@@ -35243,9 +35244,8 @@ function uncordon_planVerification(facts, host) {
     return (0,node_restart/* verifyRestart */.Nb)(facts, { host, why: uncordon_WHY, action: describePastRestart(host) }, recordFromDrain);
 }
 function describePastRestart(host) {
-    const declaredVersion = (0,select_hosts/* targetVersionOf */.FO)(host);
-    if (declaredVersion && (0,node_restart_checks/* runsVersion */.hu)(host, declaredVersion))
-        return { action: 'take-out', version: declaredVersion };
+    if ((0,progress/* runsVersion */.hu)(host))
+        return { action: 'take-out', version: (0,progress/* targetVersionOf */.FO)(host) };
     return { action: 'take-out' };
 }
 function finishOrRefuse(facts, host) {
@@ -36271,12 +36271,10 @@ function isChangeComplete(host, scope) {
 
 
 function withRunningVersions(cluster, facts) {
-    const { observed, intent } = facts.state;
     const otherWarnings = cluster.warnings.filter((each) => !isAboutVersions(each));
-    if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[intent.mode].upgrades)
+    if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades)
         return { ...cluster, warnings: otherWarnings };
-    const areKnown = observed.isLive ? facts.members.nodes !== null : facts.hosts.some(({ node }) => node?.version);
-    if (!areKnown)
+    if (!facts.hosts.some((host) => host.nodeVersion))
         return cluster;
     const edits = new Map(cluster.versionChanges?.flatMap((change) => change.hosts.map((name) => [name, change])));
     const pending = facts.hosts.flatMap((host) => pendingChange(facts, host, edits.get(host.name)) ?? []);
@@ -36323,8 +36321,7 @@ function describeDowngrade(facts, hosts) {
 function pendingChange(facts, host, edit) {
     if (edit === undefined && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host))
         return undefined;
-    const from = host.node?.version ?? '';
-    const to = host.host.k3sVersion?.text ?? '';
+    const { nodeVersion: from, declaredVersion: to } = host;
     const hosts = [host.name];
     if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(from) === null || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(to) === null)
         return edit && { ...edit, hosts };
@@ -36352,8 +36349,8 @@ var adoption = __webpack_require__(62801);
 var state_facts = __webpack_require__(51077);
 // EXTERNAL MODULE: ./lib/plan/host-plan.js
 var host_plan = __webpack_require__(66305);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
-var next_steps = __webpack_require__(27018);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 11 modules
+var next_steps = __webpack_require__(8456);
 // EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
 var end_state = __webpack_require__(32653);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
@@ -36415,8 +36412,8 @@ var maintenance_progress = __webpack_require__(24136);
 var run_kind = __webpack_require__(35855);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
 var select_hosts = __webpack_require__(93041);
-// EXTERNAL MODULE: ./lib/plan/restart/node-restart-finish.js
-var node_restart_finish = __webpack_require__(56093);
+// EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
+var node_restart = __webpack_require__(13989);
 // EXTERNAL MODULE: ./lib/plan/role-change/taints.js
 var taints = __webpack_require__(97106);
 // EXTERNAL MODULE: ./lib/plan/rules/host-blockers.js
@@ -36499,7 +36496,7 @@ function isIndependentAgent(facts, host) {
         return false;
     if ((0,absence/* isDeferred */.uF)(facts, host))
         return true;
-    if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || (0,node_restart_finish/* awaitsWorkloads */.E)(facts, host))
+    if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || (0,node_restart/* awaitsWorkloads */.EX)(facts, host))
         return false;
     return (0,end_state/* findUnmetEndState */.JJ)(facts, host) === null && (0,host_blockers/* hostBlocker */.vy)(facts, host) === null;
 }
@@ -37145,7 +37142,8 @@ function checkSurvivorReachable(facts, survivor) {
     if (survivor.current === null && facts.state.intent.forceUnreachable)
         return [];
     const hint = `The etcd reset on ${survivor.name} cannot be undone until fleet-role can change that host. If the machine is powered off, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('force-unreachable', true)}.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .addFallback */ .wy)((0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .checkAccess */ .x)(facts, survivor), ` ${hint}`), { kind: 'power-off', host: survivor.name }, { kind: 'recover', host: survivor.name, abandon: true, forceUnreachable: true });
+    const forced = { kind: 'recover', host: survivor.name, abandon: true, forceUnreachable: true };
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .addFallback */ .wy)((0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .checkAccess */ .x)(facts, survivor), ` ${hint}`), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)(survivor), forced);
 }
 function planUndo(facts, survivor, request, marker, marked) {
     const recorded = marked.filter((host) => host.recovery.record?.id === marker.id);
@@ -37192,23 +37190,23 @@ function runFirstStage(stages, refusedAtEnd) {
 /* harmony export */   n: () => (/* binding */ isWritable),
 /* harmony export */   x: () => (/* binding */ checkAccess)
 /* harmony export */ });
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
+/* harmony import */ var _diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38044);
 /* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(60217);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(60217);
+/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(13570);
+
 
 
 
 function checkAccess(facts, host) {
-    if (host.observation?.kind === 'unreachable') {
-        const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(host.observation.message), { kind: 'reconnect', host: host.name });
-        return [{ code: 'unreachable', hosts: [host.name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)(advice) }];
-    }
-    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .accessBlocker */ .fo)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .identityBlocker */ .l9)(facts, host);
+    if (host.observation?.kind === 'unreachable')
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseReset */ .wV)('unreachable', [host], (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(host.observation.message), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__/* .reconnect */ .M6)(host));
+    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .accessBlocker */ .fo)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .identityBlocker */ .l9)(facts, host);
     if (blocker !== null)
         return [blocker];
     if (host.runningRole === 'agent')
         return [];
-    const unknownDatastore = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .datastoreUnknownBlocker */ .aF)(facts, host);
+    const unknownDatastore = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .datastoreUnknownBlocker */ .aF)(facts, host);
     return unknownDatastore === null ? [] : [unknownDatastore];
 }
 function isWritable(host) {
@@ -37236,6 +37234,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
 var host_commands = __webpack_require__(74189);
+// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
+var manual_actions = __webpack_require__(38044);
 // EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
 var advice = __webpack_require__(62719);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
@@ -37246,8 +37246,6 @@ var voters = __webpack_require__(41165);
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/text/time.js
 var time = __webpack_require__(61042);
-// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
-var manual_actions = __webpack_require__(38044);
 // EXTERNAL MODULE: ./lib/diagnosis/finding.js
 var finding = __webpack_require__(988);
 // EXTERNAL MODULE: ./lib/diagnosis/host/access.js
@@ -37281,7 +37279,7 @@ function refuseFiles(facts, withFiles, newest) {
     const withDatastore = withFiles.find((host) => host.hasEtcdDatastore);
     if (unseenServers.length > 0 && withDatastore === undefined) {
         const message = `${cause} First bring back ${(0,lists/* listOf */.c3)(unseenServers)}, which may hold the recovered cluster. ${ifDrill.text}`;
-        const actions = [...unseenServers.map(({ name }) => ({ kind: 'reconnect', host: name })), remedy/* STATUS */.XQ];
+        const actions = [...unseenServers.map(manual_actions/* reconnect */.M6), remedy/* STATUS */.XQ];
         return { ...refusal, message, remedy: { actions, fallback: ifDrill.actions } };
     }
     const ifReal = adviseIfReal(facts, withDatastore, newest.host);
@@ -37298,7 +37296,7 @@ function checkRemovable(facts, host) {
     const mustKeepRunning = host.isHealthyVoter || facts.nodeMapping.conflicts.has(name);
     const text = `Only if the files of the recovery are obsolete but cannot be deleted, and ${name} is beyond repair, power it off and run this again.`;
     const giveUp = (0,advice/* adviseInWords */.Xs)(text, { kind: 'manual' }, (0,manual_actions/* powerOff */.DI)(host), remedy/* STATUS */.XQ);
-    const fix = mustKeepRunning ? found.fix : (0,beyond_repair/* addAlternative */.$)(found.fix, giveUp);
+    const fix = mustKeepRunning ? found.fix : (0,beyond_repair/* addAlternative */.$W)(found.fix, giveUp);
     return [(0,finding/* findingToNotice */.jO)('stray-recovery', { ...found, fix, hosts: [name] })];
 }
 function describeCause(facts, withFiles, { id, host: survivor }) {
@@ -37347,6 +37345,7 @@ function adviseIfReal(facts, withDatastore, survivor) {
 
 
 
+
 function checkRecoveryFiles({ hosts }) {
     return hosts.flatMap(({ name, current }) => {
         if (current?.recovery?.kind !== 'unknown')
@@ -37373,9 +37372,8 @@ function adviseUnfinishedRecovery(facts, marker) {
     if (!hasReset && facts.members.apiServers.length > 0)
         return (0,advice/* advise */.TH)(`${cause} The cluster has quorum without it. To give the recovery up, run:`, abandon);
     const unfenced = facts.hosts.filter((host) => host.current === null && host.name !== marker.host && !host.isMember && (0,voters/* mayBeServer */.GC)(host));
-    const powerOff = unfenced.map(({ name }) => ({ kind: 'power-off', host: name }));
     const text = `${cause} To give it up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}. To continue it${unfenced.length > 0 ? ' with every unreachable server powered off' : ''}, run:`;
-    return (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text, ...powerOff, continueRecoveryCommand(facts, marker)), abandon);
+    return (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text, ...unfenced.map(manual_actions/* powerOff */.DI), continueRecoveryCommand(facts, marker)), abandon);
 }
 function refusePending(facts, marker) {
     return { code: 'recovery-pending', hosts: [marker.host], ...(0,advice/* inlineCommands */.i5)(adviseUnfinishedRecovery(facts, marker)) };
@@ -37442,6 +37440,8 @@ var operations_advice = __webpack_require__(62719);
 var voters = __webpack_require__(41165);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
+// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
+var manual_actions = __webpack_require__(38044);
 // EXTERNAL MODULE: ./lib/diagnosis/finding.js
 var finding = __webpack_require__(988);
 // EXTERNAL MODULE: ./lib/diagnosis/node-names/conflicts.js
@@ -37459,6 +37459,7 @@ var recovery_evidence = __webpack_require__(58114);
 // EXTERNAL MODULE: ./lib/plan/recovery/refusals.js
 var recovery_refusals = __webpack_require__(13570);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/fencing-checks.js
+
 
 
 
@@ -37490,10 +37491,10 @@ const checkFencing = (facts, survivor, request) => {
     const servers = facts.hosts.filter((host) => (0,recovery_evidence/* mayBeOldServer */.Di)(request, host));
     const forcible = servers.filter((host) => host.current === null || (!(0,voters/* isObserved */.XJ)(host) && !(0,voters/* hasSignOfServer */.AZ)(host)));
     const toPowerOff = [...(0,lists/* namesOf */.eZ)(forcible), ...(0,recovery_evidence/* listUnlistedMembers */._v)(facts, survivor, request)];
-    const forced = [...toPowerOff.map(powerOff), (0,recovery_refusals/* forcedRecovery */.h1)(survivor, request)];
+    const forced = [...toPowerOff.map((name) => (0,manual_actions/* powerOff */.DI)({ name })), (0,recovery_refusals/* forcedRecovery */.h1)(survivor, request)];
     return servers.flatMap((host) => forcible.includes(host)
         ? requireForce(facts, host, forced)
-        : checkCanBeFenced(facts, host, [powerOff(host.name), ...forced]));
+        : checkCanBeFenced(facts, host, [(0,manual_actions/* powerOff */.DI)(host), ...forced]));
 };
 function requireForce(facts, host, forced) {
     if (facts.state.intent.forceUnreachable)
@@ -37520,30 +37521,27 @@ function checkCanBeFenced(facts, host, forced) {
 const checkUnlistedMembers = (facts, survivor, request) => {
     if (facts.state.intent.forceUnreachable)
         return [];
-    const refuse = (cause, actions) => {
+    const refuse = (cause, ...actions) => {
         const text = `${cause} Such servers cannot be fenced, and may still be running behind a network partition. Put them back in the inventory, or make sure that they are powered off and run:`;
         return (0,recovery_refusals/* refuseReset */.wV)('unreachable', [survivor], text, ...actions, (0,recovery_refusals/* forcedRecovery */.h1)(survivor, request));
     };
     const isMemberListKnown = Boolean((0,recovery_evidence/* inspectionOf */.Ms)(request, survivor)?.members?.length);
     if (!isMemberListKnown && request.snapshot === null && (0,voters/* estimateMembership */.B7)(facts).possible.length === 1) {
         const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
-        return refuse(cause, remedy/* MANUAL */.vE.actions);
+        return refuse(cause, ...remedy/* MANUAL */.vE.actions);
     }
     const joinUrl = survivor.current?.joinUrl;
     const isUntested = request.snapshot !== null && request.evidence.routeToApi?.kind === 'unknown';
     if (isUntested && facts.joinUrls.namesNoHost(survivor) && joinUrl !== survivor.host.joinUrlFile) {
         const cause = `${survivor.name} joins ${joinUrl}, which is no host of the inventory, so this clone may lack some servers. Pull first.`;
-        return refuse(cause, remedy/* MANUAL */.vE.actions);
+        return refuse(cause, ...remedy/* MANUAL */.vE.actions);
     }
     const names = (0,recovery_evidence/* listUnlistedMembers */._v)(facts, survivor, request);
     if (names.length === 0)
         return [];
     const cause = `The datastore on ${survivor.name} lists ${names.join(', ')} in etcd, but the inventory does not.`;
-    return refuse(cause, names.map(powerOff));
+    return refuse(cause, ...names.map((name) => (0,manual_actions/* powerOff */.DI)({ name })));
 };
-function powerOff(host) {
-    return { kind: 'power-off', host };
-}
 
 // EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
 var host_commands = __webpack_require__(74189);
@@ -37601,13 +37599,8 @@ function refuseWorkingCluster(facts, survivor, request, serving) {
     return (0,recovery_refusals/* refuseReset */.wV)('has-quorum', serving, `${cause} To see whether a server needs a start or a rejoin, run:`, remedy/* STATUS */.XQ);
 }
 function rewindCommand({ state }, { name }, snapshot) {
-    return {
-        kind: 'recover',
-        host: name,
-        snapshot,
-        forceUnreachable: state.intent.forceUnreachable,
-        allowRollback: true,
-    };
+    const { forceUnreachable } = state.intent;
+    return { kind: 'recover', host: name, snapshot, forceUnreachable, allowRollback: true };
 }
 function offerRewind(facts, survivor, { snapshot }) {
     if (snapshot === null)
@@ -38043,12 +38036,14 @@ function planSuperseded(facts) {
 /* harmony export */   wV: () => (/* binding */ refuseReset),
 /* harmony export */   wy: () => (/* binding */ addFallback)
 /* harmony export */ });
+/* harmony import */ var _diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38044);
 /* harmony import */ var _diagnosis_lost_hosts_beyond_repair_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95621);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
 /* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35454);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
 /* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2776);
+
 
 
 
@@ -38065,11 +38060,11 @@ function appendText(refusals, text) {
     return refusals.map((each) => (0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .withNewMessage */ .Ev)(each, each.message + text));
 }
 function offerPowerOff({ name }, refusals, actions) {
-    const text = `Only if ${name} is beyond repair, power it off and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...actions)}.`;
+    const text = (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .describePowerOff */ .A8)([name], `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...actions)}.`);
     return refusals.map((each) => {
         if (each.remedy?.fallback?.[0]?.kind === 'power-off')
             return each;
-        return { ...each, ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .inlineCommands */ .i5)((0,_diagnosis_lost_hosts_beyond_repair_js__WEBPACK_IMPORTED_MODULE_0__/* .addAlternative */ .$)((0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .noticeAsAdvice */ .tg)(each), (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseInWords */ .Xs)(text, ...actions))) };
+        return { ...each, ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .inlineCommands */ .i5)((0,_diagnosis_lost_hosts_beyond_repair_js__WEBPACK_IMPORTED_MODULE_0__/* .addAlternative */ .$W)((0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .noticeAsAdvice */ .tg)(each), (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseInWords */ .Xs)(text, ...actions))) };
     });
 }
 function offerAbandonment(facts, survivor, refusals) {
@@ -38342,8 +38337,8 @@ function planStages(facts, survivor) {
     if (superseded.length > 0)
         return (0,host_plan/* runSteps */.rl)(superseded);
     const hosts = facts.hosts.filter((host) => (0,access/* isWritable */.n)(host) && host.desiredRole !== 'nobody' && (0,host_blockers/* identityBlocker */.l9)(facts, host) === null);
-    const agents = hosts.filter(isAgent);
-    const servers = hosts.filter((host) => host.desiredRole === 'server' && !isAgent(host));
+    const agents = hosts.filter(isRunningOrStoppedAgent);
+    const servers = hosts.filter((host) => host.desiredRole === 'server' && !isRunningOrStoppedAgent(host));
     const rejoins = planRejoins(facts, survivor, servers);
     const changes = [...rejoins.steps, ...agents.flatMap((host) => (0,file_updates/* planFileUpdates */.Y)(facts, host))];
     if (changes.length > 0 || rejoins.refused.length > 0)
@@ -38378,7 +38373,7 @@ function rankForRejoin(host, survivor) {
         return 1;
     return host.isUp('server') ? 2 : 3;
 }
-function isAgent(host) {
+function isRunningOrStoppedAgent(host) {
     if (host.runningRole !== null)
         return host.runningRole === 'agent';
     return host.desiredRole === 'agent' && !host.hasFenceFile && host.service('agent')?.state !== 'absent';
@@ -38387,7 +38382,7 @@ function planVerification(facts, host) {
     if (host.did('await-ready'))
         return [];
     const why = 'Every node must work with the recovered cluster.';
-    if (!isAgent(host))
+    if (!isRunningOrStoppedAgent(host))
         return [(0,host_plan/* step */.PM)(host, { action: 'await-ready', role: 'server' }, why)];
     const steps = [];
     if (host.node?.hasServerMetadata)
@@ -38420,9 +38415,9 @@ function checkVoters(facts) {
         .map((member) => members.hostOf(member) ?? member.name);
     const logs = facts.hosts.filter(({ name, current }) => hosts.includes(name) && current !== null).map(host_commands/* readLog */.x6);
     const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Before you run this again, check the k3s log there${logs.length > 0 ? ':' : '.'}`;
-    return hosts.length === 0
-        ? []
-        : [{ code: 'unhealthy-voter', hosts, ...(0,advice/* inlineCommands */.i5)((0,advice/* advise */.TH)(message, ...logs)), retryable: true }];
+    if (hosts.length === 0)
+        return [];
+    return [{ code: 'unhealthy-voter', hosts, ...(0,advice/* inlineCommands */.i5)((0,advice/* advise */.TH)(message, ...logs)), retryable: true }];
 }
 
 // EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
@@ -38755,13 +38750,17 @@ function findOtherSurvivor(facts, request) {
 /* harmony export */   VY: () => (/* binding */ asUpgradeAfterApply),
 /* harmony export */   nc: () => (/* binding */ isUpgradeDue)
 /* harmony export */ });
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(26884);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3681);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93041);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2862);
+/* harmony import */ var _fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66318);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58766);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78506);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(93041);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2862);
+
+
 
 
 
@@ -38771,13 +38770,13 @@ function findOtherSurvivor(facts, request) {
 
 const UPGRADE = { kind: 'maintenance', mode: 'upgrade' };
 function isUpgradeDue(facts) {
-    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .upgradesOnApply */ .$c)(facts) || facts.state.desired.cluster.isEnabled !== true)
+    if (!(0,_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(facts.state.desired.cluster))
         return false;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .hasUnfinishedUpgrade */ .k2)(facts))
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUnfinishedUpgrade */ .k2)(facts))
         return true;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findManualUpgrade */ .AH)(facts) !== undefined)
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findManualUpgrade */ .AH)(facts) !== undefined)
         return false;
-    return facts.hosts.some((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .isLeftForLater */ .z4)(facts, host));
+    return facts.hosts.some((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .isLeftForLater */ .z4)(facts, host));
 }
 function asUpgradeAfterApply(intent, clusters) {
     const maintenance = {
@@ -38794,24 +38793,22 @@ function asUpgradeAfterApply(intent, clusters) {
     return { ...intent, mode: 'upgrade', maintenance, skipsRollout: true, forceUnreachable: false };
 }
 function checkUnattended(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
-    const halted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .listHaltedHosts */ .UU)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
+    const halted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listHaltedHosts */ .UU)(facts);
     if (record !== null) {
-        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findFailedNode */ .zu)(facts);
-        const isStillFailed = failed !== undefined && (!failed.isInService || !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .retargetsRecord */ .X4)(facts, record, record));
-        const isPastReturn = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_2__/* .findServerPastReturn */ .T4)(facts, (host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host) ?? '') !== undefined;
-        const needsDowngrade = isPastReturn ||
-            (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .listUnfinishedHosts */ .zK)(facts, record).some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsNewerVersion */ .iM) ||
-            (failed !== undefined && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsNewerVersion */ .iM)(failed));
+        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
+        const isStillFailed = failed !== undefined && (!failed.isInService || !(0,_match_record_js__WEBPACK_IMPORTED_MODULE_4__/* .retargetsRecord */ .X4)(facts, record, record));
+        const unfinished = [...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnfinishedHosts */ .zK)(facts, record), ...(failed ? [failed] : [])];
+        const needsDowngrade = unfinished.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsNewerVersion */ .iM) || (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .findServerNeedingRestore */ .Rb)(facts) !== undefined;
         const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
-        return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnfinished */ .ds)(facts, record)] : [];
+        return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinished */ .ds)(facts, record)] : [];
     }
     const [first, ...others] = halted;
     if (first === undefined)
         return [];
-    const cause = `The upgrade to ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
-    const message = `${cause} ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(UPGRADE)}.`;
-    return [{ code: 'maintenance-pending', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(halted), remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .remedyOf */ .SM)(UPGRADE) }];
+    const cause = `The upgrade to ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
+    const message = `${cause} ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(UPGRADE)}.`;
+    return [{ code: 'maintenance-pending', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(halted), remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(UPGRADE) }];
 }
 
 
@@ -38826,8 +38823,8 @@ function checkUnattended(facts) {
 /* harmony export */   cI: () => (/* binding */ buildRestart)
 /* harmony export */ });
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66305);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85315);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27611);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66305);
 /* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93041);
 
 
@@ -38836,31 +38833,30 @@ function checkUnattended(facts) {
 function describeReason(host, { mode }) {
     if (!_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades)
         return 'A restart was requested.';
-    const target = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
-    const running = host.node?.version;
-    const isOther = running && !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .runsVersion */ .hu)(host, target);
+    const running = host.nodeVersion;
+    const isOther = running && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsVersion */ .hu)(host);
     const source = host.entry.isOutOfTurn ? 'The host needs' : 'The inventory declares';
-    return `${source} k3s ${target}${isOther ? `, and the node runs ${running}` : ''}.`;
+    return `${source} k3s ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .targetVersionOf */ .FO)(host)}${isOther ? `, and the node runs ${running}` : ''}.`;
 }
 function buildRestart(host, request) {
     const { mode, usesCommand, timeoutSeconds } = request;
     const { role } = host.host;
-    const version = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades ? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host) : null;
-    const service = version === null ? { role } : { role, version };
+    const version = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades ? (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .targetVersionOf */ .FO)(host) : '';
+    const service = version === '' ? { role } : { role, version };
     const action = usesCommand
         ? { action: 'run-command', ...service, timeoutSeconds }
         : { action: 'restart-service', ...service };
-    const isRepair = version !== null && !usesCommand && host.keepsExiting;
+    const isRepair = version !== '' && !usesCommand && host.keepsExiting;
     const backsUp = host.isOnSqlite && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .needsUpgrade */ .CN)(host, request);
     return { host, why: describeReason(host, request), action, isRepair, backsUp };
 }
 function planSnapshot(facts, request, queue) {
     const { upgrades } = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode];
-    const first = queue.find((host) => host.isMember && !(upgrades && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host))));
+    const first = queue.find((host) => host.isMember && !(upgrades && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsVersion */ .hu)(host)));
     if (first === undefined || facts.hosts.some((host) => host.did('snapshot')))
         return [];
     const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
-    return server === undefined ? [] : [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(server, { action: 'snapshot' }, describeReason(first, request))];
+    return server === undefined ? [] : [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(server, { action: 'snapshot' }, describeReason(first, request))];
 }
 
 
@@ -38873,17 +38869,15 @@ function planSnapshot(facts, request, queue) {
 /* harmony export */   M: () => (/* binding */ checkPathOfFailedNode),
 /* harmony export */   a: () => (/* binding */ checkAgentAheadOfServers)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(36084);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(36084);
 /* harmony import */ var _state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82709);
 /* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68384);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27611);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85315);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3681);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93041);
-
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(58766);
 
 
 
@@ -38894,18 +38888,18 @@ function planSnapshot(facts, request, queue) {
 
 
 function checkAgentAheadOfServers(facts, host) {
-    const target = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host) ?? '';
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .oldestOf */ .TW)((0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values());
-    if (host.isMember || host.isUp('server') || ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
+    const target = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)((0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values());
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .hasServer */ .qq)(host) || ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
         return [];
-    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
+    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
     const upgrade = host.entry.isOutOfTurn ? (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade', host.name) : (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade');
-    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_5__/* .declareAgainFor */ .eh)([host], previous)}, and run ${upgrade}.`;
+    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .declareAgainFor */ .eh)([host], previous)}, and run ${upgrade}.`;
     return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('servers-first', host, message);
 }
 function checkPathOfFailedNode(facts, host) {
     const ahead = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsOlderVersion */ .BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
-    if (ahead.length > 0 || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .ignoresCheck */ .Y)(facts.state.intent, 'upgrade-path'))
+    if (ahead.length > 0 || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(facts.state.intent, 'upgrade-path'))
         return ahead;
     const [fault] = [...(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findUpgradeFaults */ .VH)(facts, host), ...(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findPeerFaults */ .F9)(facts, host)];
     if (fault === undefined)
@@ -38924,18 +38918,16 @@ function checkPathOfFailedNode(facts, host) {
 /* harmony export */   E: () => (/* binding */ withFailedUpgrade),
 /* harmony export */   f: () => (/* binding */ adviseOnOnlyServer)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50278);
-/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
-/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96278);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(26884);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(24136);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
-/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4181);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3681);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(64738);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(4181);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(58766);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(64738);
 
 
 
@@ -38946,80 +38938,77 @@ function checkPathOfFailedNode(facts, host) {
 
 
 
-
-
-function withFailedUpgrade(plan, start, end, saved, failedHosts) {
-    const upgrade = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_9__/* .findUnfinishedUpgrade */ .x8)(start, end, plan.steps);
-    const host = end.host(upgrade?.host ?? '');
-    if (upgrade === null || host === undefined || !failedHosts.includes(host.name))
-        return plan;
-    if ((0,_roll_back_js__WEBPACK_IMPORTED_MODULE_9__/* .isRepairBackwards */ ._$)(start, upgrade))
+function withFailedUpgrade(plan, upgrade, start, end, saved) {
+    const host = end.host(upgrade.host);
+    if (host === undefined)
         return plan;
     const isBack = plan.steps.some((step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done');
-    const restored = isBack ? (upgrade.before.version ?? null) : null;
+    const previous = upgrade.before.version ?? null;
+    const restored = isBack ? previous : null;
     const { host: named, ignorePreflight = [] } = start.state.intent;
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const retry = `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`;
+    const retry = `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
     const { isApiUp } = end.members;
-    const restore = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeRestore */ .mZ)(end, { ...(0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .nextWayBack */ .K6)(start), ...saved });
-    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_9__/* .isSafeToRollBack */ .Xl)(host, upgrade) && upgrade.before.version !== undefined;
+    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeRestore */ .mZ)(end, { ...(0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .nextWayBack */ .K6)(start), ...saved });
+    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_7__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
     const wayBack = needsHands
-        ? adviseOnOnlyServer(host, upgrade.before.version ?? '', restore)
+        ? adviseOnOnlyServer(host, previous, restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
     const notes = isApiUp
         ? []
-        : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE }];
+        : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE }];
     const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices: [retry, wayBack] };
     return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
     if (record?.active?.host === host.name)
-        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, command);
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeWayBack */ .In)(facts, record, command);
     if (own === undefined)
-        return `declare the last one that worked, and ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeApply */ .oj)(true)}`;
-    const previous = !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isAgent */ .yh)(host) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, own) ? (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .oldestOf */ .TW)([own, (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).release]) : own;
-    const then = isRestored ? '.' : `, and ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeApply */ .oj)(true)}`;
-    const hasNewerServer = facts.hosts.some((each) => !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isAgent */ .yh)(each) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each.node?.version ?? ''));
-    if ((0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isAgent */ .yh)(host) && hasNewerServer) {
-        const waiting = facts.hosts.filter((each) => each !== host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsOlderVersion */ .BE)(each) && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(each, previous));
-        return `${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
+        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
+    const previous = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasServer */ .qq)(host) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, own) ? (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)([own, (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
+    const hasNewerServer = facts.hosts.some((each) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasServer */ .qq)(each) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasServer */ .qq)(host) && hasNewerServer) {
+        const waiting = facts.hosts.filter((each) => each !== host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(each) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(each, previous));
+        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
     if (hasNewerServer)
-        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, command, () => previous, `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again, and `).text;
-    const halted = facts.members.record?.haltedUpgrade?.split(', ') ?? [];
-    const isOnlyFailure = halted.every((each) => each === release || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each));
-    return isOnlyFailure ? `revert its commit${then}` : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again${then}`;
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
+    const halted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
+    const isOnlyFailure = halted.every((each) => each === release || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, each));
+    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgain */ .bs)(host, previous)}${then}`;
 }
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
-    const backup = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
-    const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(backup.guide)}.`;
-    const forward = `${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .byFrontEnd */ .wh)({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
-    return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
+    const backup = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
+    const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(backup.guide)}.`;
+    const forward = `${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .byFrontEnd */ .wh)({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
+    return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
 }
 
 
 /***/ }),
 
-/***/ 3681:
+/***/ 58766:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   EI: () => (/* binding */ adviseGoingBack),
 /* harmony export */   In: () => (/* binding */ describeWayBack),
 /* harmony export */   KX: () => (/* binding */ adviseOnHalted),
-/* harmony export */   T4: () => (/* binding */ findServerPastReturn),
+/* harmony export */   MV: () => (/* binding */ describeTakingAllBack),
+/* harmony export */   Rb: () => (/* binding */ findServerNeedingRestore),
 /* harmony export */   X3: () => (/* binding */ adviseKeepingRelease),
 /* harmony export */   Xg: () => (/* binding */ awaitsRepair),
-/* harmony export */   ed: () => (/* binding */ strandedReleaseNotes),
+/* harmony export */   YI: () => (/* binding */ describeApplyAfterEdit),
+/* harmony export */   bs: () => (/* binding */ declareAgain),
+/* harmony export */   eG: () => (/* binding */ unstartedReleaseNote),
 /* harmony export */   eh: () => (/* binding */ declareAgainFor),
-/* harmony export */   mZ: () => (/* binding */ describeRestore),
-/* harmony export */   oj: () => (/* binding */ describeApply),
-/* harmony export */   yh: () => (/* binding */ isAgent)
+/* harmony export */   mZ: () => (/* binding */ describeRestore)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87199);
@@ -39029,7 +39018,7 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 /* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(24136);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4181);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
 /* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61042);
 /* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60217);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(85315);
@@ -39050,62 +39039,61 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 
 
 const GO_BACK = 'docs/upgrade-k3s.md#go-back';
-function findPreviousVersion(facts, { active, target }, failed) {
-    const own = isAgent(failed) && active?.host === failed.name ? active.version : undefined;
-    const version = own ?? (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
-    return target?.split(', ').some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(version, each)) ? version : null;
-}
-function isAgent(host) {
-    return !host.isMember && !host.isUp('server');
+function declareAgain({ host }, version) {
+    return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again`;
 }
 function declareAgainFor(hosts, version) {
-    const [{ host }] = hosts;
-    const variable = host.k3sVersion?.variable ?? (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(host).versionVariable;
-    return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+    const [first] = hosts;
+    const variable = first.host.k3sVersion?.variable ?? (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(first.host).versionVariable;
+    return `${declareAgain(first, version)} for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 function describeWayBack(facts, record, upgrade) {
-    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record)[0];
-    const previous = failed ? findPreviousVersion(facts, record, failed) : null;
-    if (previous === null || failed === undefined || record.usesCommand)
+    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
+    const previous = failed && findPreviousVersion(facts, record, failed);
+    if (!failed || !previous || record.usesCommand)
         return `see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
-    const affected = [...new Set([failed, ...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record)])];
+    const affected = [...new Set([failed, ...unfinished])];
     const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
-    if (first === undefined || !affected.every(isAgent) || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(failed) === null) {
-        const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(failed.host, previous)} again, and `;
-        return adviseGoingBack(facts, upgrade, () => previous, edit).text;
-    }
-    const agents = [first, ...others];
-    const edit = `${declareAgainFor(agents, previous)}, and `;
-    return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? previous : ''), edit).text;
+    const isLimitedToAgents = !affected.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(failed) !== '';
+    if (first && isLimitedToAgents)
+        return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
+    return describeTakingAllBack(facts, upgrade, failed, previous);
 }
-function findServerPastReturn(facts, previousOf) {
+function findPreviousVersion(facts, { active, target }, failed) {
+    const own = !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)(failed) && active?.host === failed.name ? active.version : undefined;
+    const version = own ?? (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
+    return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(version, each)) ? version : null;
+}
+function describeTakingAllBack(facts, upgrade, failed, previous) {
+    return adviseGoingBack(facts, upgrade, () => previous, declareAgain(failed, previous)).text;
+}
+function describeTakingAgentsBack(facts, upgrade, agents, goal) {
+    const edit = declareAgainFor(agents, goal(agents[0]));
+    return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? goal(host) : ''), edit).text;
+}
+function findServerNeedingRestore(facts, goal = _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO) {
     return facts.hosts.find((host) => {
-        const [running, previous] = [host.node?.version ?? '', previousOf(host)];
-        return !isAgent(host) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, running) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(running, previous, host.isMember);
+        const isDowngrade = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
+        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)(host) && isDowngrade && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
     });
 }
-function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
-    const server = findServerPastReturn(facts, previousOf);
-    if (server !== undefined) {
-        const forward = `declare a later release that fixes the fault, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.`;
-        const restore = describeRestore(facts);
-        const text = restore === null
-            ? `${forward} ${describeMissingBackup(server)}`
-            : `${restore} That loses every later change. To keep them, ${forward}`;
-        return { text, remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
+function adviseGoingBack(facts, upgrade, goal, edit) {
+    const server = findServerNeedingRestore(facts, goal);
+    if (server !== undefined)
+        return { text: describeRestoreOrFix(facts, server, upgrade), remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
+    const editFirst = edit && `${edit}, and `;
+    if (isApplyEnough(facts, goal)) {
+        const apply = edit ? describeApplyAfterEdit() : `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.`;
+        return { text: `${editFirst}${apply}`, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
     }
-    if (isApplyEnough(facts, previousOf))
-        return { text: `${edit}${describeApply(edit !== '')}`, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
-    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previousOf(host), host.node?.version ?? ''));
-    const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
-    return {
-        text: `${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`,
-        remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ),
-    };
+    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
+    const install = isDowngrade ? { ...upgrade, ignorePreflight: (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
+    const text = `${editFirst}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(install, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
+    return { text, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(install, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
 }
-function describeApply(followsEdit) {
-    const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.`;
-    return followsEdit ? (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: run }) : run;
+function describeApplyAfterEdit() {
+    return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.` });
 }
 function awaitsRepair(facts, host) {
     if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
@@ -39116,23 +39104,28 @@ function awaitsRepair(facts, host) {
         return false;
     return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__/* .hostBlocker */ .vy)(facts, host) === null;
 }
-function isApplyEnough(facts, previousOf) {
+function isApplyEnough(facts, goal) {
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
-    const repaired = failed !== undefined && awaitsRepair(facts, failed) ? failed : undefined;
-    const continues = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.host === null && failed?.isInService !== false;
-    if (repaired === undefined && !continues)
+    const repaired = failed && awaitsRepair(facts, failed) ? failed : undefined;
+    const coversAllHosts = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.host === null;
+    const continuesUpgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && coversAllHosts && (failed === undefined || failed.isInService);
+    if (repaired === undefined && !continuesUpgrade)
         return false;
     return facts.hosts.every((host) => {
-        const [running, wanted] = [host.node?.version ?? '', previousOf(host)];
-        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(wanted, running))
+        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
             return host === repaired;
-        return !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(running, wanted) || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, wanted);
+        const needsHaltedRelease = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, goal(host));
+        return !needsHaltedRelease;
     });
 }
-function describeMissingBackup({ name, isOnSqlite }) {
-    if (!isOnSqlite)
-        return 'The servers cannot go back in place, and no backup is on record.';
-    return `To go back instead, look for a backup on ${name}, since the cluster has none on record: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk.sqlite.guide)}.`;
+function describeRestoreOrFix(facts, server, upgrade) {
+    const fix = `declare a later release that fixes the fault, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.`;
+    const restore = describeRestore(facts);
+    if (restore !== null)
+        return `${restore} That loses every later change. To keep them, ${fix}`;
+    if (!server.isOnSqlite)
+        return `${fix} The servers cannot go back in place, and no backup is on record.`;
+    return `${fix} To go back instead, look for a backup on ${server.name}, since the cluster has none on record: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk.sqlite.guide)}.`;
 }
 function describeRestore(facts, { release, backup, savedAt } = (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts)) {
     if (backup === null)
@@ -39147,47 +39140,87 @@ function describeAge({ state }, savedAt) {
     return `saved ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatAge */ .nV)(seconds)} ago (${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatTime */ .fU)(savedAt / 1000)})`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
-    const running = server.node?.version ?? '';
+    const release = server.nodeVersion;
+    const cause = `${server.name} has run ${release}, so its datastore cannot go back in place.`;
+    const keep = declareAgain(server, release);
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
-    const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
-    const haveServersFinished = servers.every((host) => (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, running));
-    const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
-    const [first, ...others] = facts.hosts.filter((host) => isAgent(host) && !host.entry.leaving && (host === failed || !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, running)));
-    if (first !== undefined && (failed === undefined || isAgent(failed)) && haveServersFinished) {
-        const agents = [first, ...others];
-        const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(server.host, running)} again for the cluster, and ${declareAgainFor(agents, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(first) ?? '')}, and `;
-        const declaredOf = (host) => (agents.includes(host) ? ((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host) ?? '') : '');
-        return `${cause} To take the agents back, ${adviseGoingBack(facts, upgrade, declaredOf, edit).text}`;
+    const unfinished = facts.hosts.filter((host) => host === failed || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, release));
+    const [first, ...others] = unfinished.filter(({ entry }) => !entry.leaving);
+    if (first && !unfinished.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)) {
+        const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO);
+        return `${cause} To take the agents back, ${keep} for the cluster, and ${takeBack}`;
     }
     const restore = describeRestore(facts);
-    const keep = `To lose no data, declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(server.host, running)} again or a later release, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.`;
-    return `${cause} ${keep}${restore === null ? '' : ` Otherwise, ${restore}`}`;
+    const otherwise = restore === null ? '' : ` Otherwise, ${restore}`;
+    return `${cause} To lose no data, ${keep} or a later release, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.${otherwise}`;
 }
 function adviseOnHalted(facts, halted) {
-    if (halted.every(isAgent))
-        return `Declare a later release, or ${declareAgainFor(halted, halted[0].node?.version ?? '')}.`;
-    const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .oldestOf */ .TW)(halted.flatMap((host) => (isAgent(host) ? [] : (host.node?.version ?? []))));
-    if (findServerPastReturn(facts, () => previous) !== undefined)
+    const [first] = halted;
+    const servers = halted.filter(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq);
+    if (servers.length === 0)
+        return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
+    const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
+    if (findServerNeedingRestore(facts, () => previous))
         return 'Declare a later release.';
-    return `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(halted[0].host, previous)} again or a later release.`;
+    return `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, previous)} again or a later release.`;
 }
-function strandedReleaseNotes(facts) {
-    return facts.hosts.flatMap((host) => {
-        const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host);
-        if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
-            return [];
-        const previous = host.node?.version ?? '';
-        const declare = isAgent(host) || findServerPastReturn(facts, () => previous)
-            ? declareAgainFor([host], previous)
-            : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again`;
-        const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host) ?? '';
-        const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorReleaseOf */ .oG)(declared);
-        const edit = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host)) || isFixDeclared ? '' : `${declare}, and `;
-        const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
-        const commands = awaitsRepair(facts, host) && (edit || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared)) ? [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ] : [upgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
-        const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
-        return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands) };
-    });
+function unstartedReleaseNote(facts, host) {
+    const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host);
+    if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+        return null;
+    const previous = host.nodeVersion;
+    const othersKeepRelease = !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)(host) || findServerNeedingRestore(facts, () => previous);
+    const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
+    const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host);
+    const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .minorReleaseOf */ .oG)(declared);
+    const edit = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host) || isFixDeclared ? '' : `${declare}, and `;
+    const isRepairedByApply = awaitsRepair(facts, host) && (edit !== '' || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared));
+    const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
+    const commands = isRepairedByApply ? [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ] : [upgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
+    const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
+    return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands) };
+}
+
+
+/***/ }),
+
+/***/ 78506:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FB: () => (/* binding */ findTarget),
+/* harmony export */   X4: () => (/* binding */ retargetsRecord),
+/* harmony export */   eq: () => (/* binding */ continuesRecord)
+/* harmony export */ });
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
+/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(171);
+/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(88545);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27611);
+
+
+
+
+const targetOfCluster = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)(({ hosts }) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(hosts));
+function findTarget({ state }, { mode, host }) {
+    if (!_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades)
+        return null;
+    const { cluster } = state.desired;
+    return host === null ? targetOfCluster(cluster) : (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(cluster.hosts.filter(({ name }) => name === host));
+}
+function continuesRecord(facts, request, record) {
+    if (!(0,_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isRecordOf */ .v)(record, request))
+        return false;
+    if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades)
+        return findTarget(facts, request) === record.target;
+    return request.usesCommand === record.usesCommand;
+}
+function retargetsRecord(facts, request, record) {
+    if (request.usesCommand || record.usesCommand)
+        return false;
+    if (!(0,_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isRecordOf */ .v)(record, request) || findTarget(facts, request) === record.target)
+        return false;
+    const covered = facts.hosts.filter(({ name }) => request.host === null || name === request.host);
+    return covered.every((host) => host.entry.leaving || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .targetVersionOf */ .FO)(host) !== '');
 }
 
 
@@ -39221,24 +39254,20 @@ function computeOutcome(facts, steps) {
 /* harmony export */   dr: () => (/* binding */ planRepairOfFailedNode)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(24136);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27611);
 /* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66305);
 /* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13989);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85315);
-/* harmony import */ var _node_restart_finish_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56093);
-/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75913);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68571);
-/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69411);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3681);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(64738);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(93041);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(2862);
-
-
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(75913);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(68571);
+/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69411);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(58766);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(64738);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(2862);
 
 
 
@@ -39259,60 +39288,60 @@ function planRepairOfFailedNode(facts) {
         return null;
     const repaired = facts.hosts.find((host) => host.node?.beforeRestart?.target && host.did('record-node'));
     const host = repaired ?? facts.hosts.find((each) => hasOtherRelease(facts, each) && checkPath(facts, each).length === 0);
-    const version = host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host);
+    const version = host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
     if (!host || !version)
         return null;
     const why = `An upgrade has left the node down, and the inventory now declares k3s ${version}.`;
-    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version);
+    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .replaceRelease */ .S_)(host, version);
     if (repaired === undefined) {
-        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_8__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
+        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
         if (snapshot.length > 0)
             return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)(snapshot);
-        const { version: previous, address } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .stateBeforeRestart */ .OG)(facts, host);
+        const { version: previous, address } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .stateBeforeRestart */ .OG)(facts, host);
         const record = { action: 'record-node', before: { version: previous, address, target: version } };
-        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, version));
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
+        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, version));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
     }
     const end = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) === host ? [{ action: 'end-maintenance' }] : [];
     const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
-    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_finish_js__WEBPACK_IMPORTED_MODULE_7__/* .finishRestart */ .B)(facts, host), ...end);
+    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .finishRestart */ .BM)(facts, host), ...end);
 }
 function hasOtherRelease(facts, host) {
-    const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host);
-    if (declared === null || host.wasStarted || !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_11__/* .awaitsRepair */ .Xg)(facts, host))
+    const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
+    if (declared === '' || host.wasStarted || !(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .awaitsRepair */ .Xg)(facts, host))
         return false;
     if (facts.state.intent.failedHosts !== undefined)
         return false;
     const tried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host);
-    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
-    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(declared, previous))
-        return tried.some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, declared));
-    return !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared) && tried.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, declared));
+    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(declared, previous))
+        return tried.some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
+    return !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared) && tried.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
 }
 function checkPath(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts);
-    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_11__/* .findServerPastReturn */ .T4)(facts, (each) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(each) ?? '');
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
+    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server === undefined)
-        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_9__/* .checkPathOfFailedNode */ .M)(facts, host);
+        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_8__/* .checkPathOfFailedNode */ .M)(facts, host);
     if (record !== null)
-        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
+        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_12__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host]);
 }
 function checkFailedUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
     if (record === null || host.wasStarted || !host.keepsExiting || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) !== host)
         return null;
     const [obstacle] = hasOtherRelease(facts, host) ? checkPath(facts, host) : [];
     if (obstacle !== undefined)
         return obstacle;
-    const isTried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host) ?? ''));
-    if (((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
-        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
+    const isTried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host)));
+    if (((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_12__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
+        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_12__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
 function planRepairInOutage(facts, blocked) {
     const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
-    const [installed, version] = [host?.current?.installedRelease, host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host)];
+    const [installed, version] = [host?.current?.installedRelease, host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host)];
     const request = facts.state.intent.maintenance;
     const isUpgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isOperatorsUpgrade */ .Ch)(facts) && !request?.usesCommand && !request?.abandons;
     if (!host || !installed || !version || host.wasStarted)
@@ -39321,17 +39350,16 @@ function planRepairInOutage(facts, blocked) {
         return null;
     if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore)
         return null;
-    const isInPlace = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, installed, !host.isOnSqlite);
-    const isOlder = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, installed);
-    if (isOlder && !isInPlace) {
+    const isOlder = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(version, installed);
+    if (isOlder && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite)) {
         const cause = `k3s ${installed} keeps exiting on ${host.name}. fleet-role does not install ${version}, which may no longer read the datastore.`;
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
     }
-    const isRequested = isUpgrade || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
-    if (!isInPlace || !(isOlder || (isRequested && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(installed, version))))
+    const isRequested = isUpgrade || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
+    if (!isOlder && !(isRequested && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isLaterPatchDeclared */ .Do)(host)))
         return null;
     const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
 }
 
 
@@ -39344,13 +39372,13 @@ function planRepairInOutage(facts, blocked) {
 /* harmony export */   SV: () => (/* binding */ planUpgradeRollback),
 /* harmony export */   S_: () => (/* binding */ replaceRelease),
 /* harmony export */   Xl: () => (/* binding */ isSafeToRollBack),
-/* harmony export */   _$: () => (/* binding */ isRepairBackwards),
+/* harmony export */   v3: () => (/* binding */ hasReleaseFailed),
 /* harmony export */   x8: () => (/* binding */ findUnfinishedUpgrade),
 /* harmony export */   yj: () => (/* binding */ halt)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24136);
 /* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68384);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4181);
@@ -39358,8 +39386,6 @@ function planRepairInOutage(facts, blocked) {
 /* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86884);
 /* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13989);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
-/* harmony import */ var _node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56093);
-
 
 
 
@@ -39371,7 +39397,7 @@ function planRepairInOutage(facts, blocked) {
 
 
 function findUnfinishedUpgrade(start, now, steps) {
-    const begun = steps.filter(({ state, isRollback }) => state !== 'to-come' && !isRollback);
+    const begun = steps.filter(({ isRollback }) => !isRollback);
     const index = begun.findLastIndex((step) => 'version' in step && step.version !== undefined);
     const last = begun[index];
     const host = start.host(last?.host ?? '');
@@ -39380,16 +39406,17 @@ function findUnfinishedUpgrade(start, now, steps) {
     if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done'))
         return null;
     const running = host.isInService ? host.node?.version : null;
-    const recorded = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .stateBeforeRestart */ .OG)(start, host);
-    const before = running && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(running, last.version) ? { ...recorded, version: running } : recorded;
+    const recorded = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .stateBeforeRestart */ .OG)(start, host);
+    const before = running && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(running, last.version) ? { ...recorded, version: running } : recorded;
     return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
-function isRepairBackwards(start, { host, release, before }) {
-    const previous = before.version ?? start.host(host)?.current?.installedRelease ?? '';
-    return start.state.intent.maintenance === undefined && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, release);
+function hasReleaseFailed(start, upgrade, failedHosts) {
+    const previous = upgrade.before.version ?? start.host(upgrade.host)?.current?.installedRelease ?? '';
+    const isRepairBackwards = start.state.intent.maintenance === undefined && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, upgrade.release);
+    return failedHosts.includes(upgrade.host) && !isRepairBackwards;
 }
 function isSafeToRollBack(host, { release, before: { version = '' } }) {
-    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, release))
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(version, release))
         return false;
     return host.host.role === 'agent' || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(release, version, !host.isOnSqlite);
 }
@@ -39411,13 +39438,13 @@ function planUpgradeRollback(facts, upgrade) {
     const isVerified = host.host.role === 'agent' || [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts).values()].includes((0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .recordedWayBack */ .N9)(facts).release);
     const endsRecord = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts) === host && isVerified;
     const end = endsRecord ? { action: 'end-maintenance', halts: release } : halt(facts, release);
-    return ((0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, before) ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, end, ...(0,_node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__/* .finishRestart */ .B)(facts, host)));
+    return ((0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, before) ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, end, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .finishRestart */ .BM)(facts, host)));
 }
 function replaceRelease({ host }, version) {
     return { action: 'restart-service', role: host.role, version, replacesFailed: true };
 }
 function halt(facts, halts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
     return record === null ? { action: 'end-maintenance', halts } : { action: 'record-maintenance', record, halts };
 }
 
@@ -39429,26 +39456,19 @@ function halt(facts, halts) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   CN: () => (/* binding */ needsUpgrade),
-/* harmony export */   FO: () => (/* binding */ targetVersionOf),
-/* harmony export */   J8: () => (/* binding */ buildInvocation),
 /* harmony export */   Ny: () => (/* binding */ needsMaintenance),
-/* harmony export */   Ws: () => (/* binding */ stillListed),
-/* harmony export */   X4: () => (/* binding */ retargetsRecord),
-/* harmony export */   eq: () => (/* binding */ continuesRecord),
+/* harmony export */   s5: () => (/* binding */ listPendingNames),
 /* harmony export */   sd: () => (/* binding */ selectHosts),
 /* harmony export */   z4: () => (/* binding */ isLeftForLater),
 /* harmony export */   zK: () => (/* binding */ listUnfinishedHosts)
 /* harmony export */ });
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54248);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
 /* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3401);
 /* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73165);
-/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88545);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(24136);
+/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88545);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(24136);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85315);
 
 
 
@@ -39456,75 +39476,47 @@ function halt(facts, halts) {
 
 
 
-
-
-
-function targetVersionOf({ host }) {
-    return (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? null;
+function selectHosts(facts, request) {
+    const selected = facts.hosts.filter((host) => isSelected(facts, host, request));
+    const isLeader = ({ name }) => name === facts.state.observed.leader;
+    const leaderLast = selected.toSorted((a, b) => Number(isLeader(a)) - Number(isLeader(b)));
+    return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__/* .ROLES */ .gg.flatMap((role) => leaderLast.filter(({ desiredRole }) => desiredRole === role));
 }
-function needsUpgrade(host, { mode, host: named }) {
-    const isVersionInDoubt = host.name === named && host.keepsExiting;
-    return _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && (isVersionInDoubt || !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(host, targetVersionOf(host)));
+function isSelected(facts, host, request) {
+    if (!needsMaintenance(host, request) || (request.followsApply && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host)))
+        return false;
+    if (request.host !== null)
+        return host.name === request.host;
+    if (host.needsManualRestart)
+        return _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades;
+    const isLostServer = host.current === null && (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host);
+    const awaitsInstallation = host.current !== null && host.node === null && !host.isProvisioned;
+    return !isLostServer && !awaitsInstallation;
 }
 function needsMaintenance(host, request) {
     return !_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || needsUpgrade(host, request);
 }
-function listCoveredHosts(hosts, named) {
-    const covered = named === null ? hosts : hosts.filter(({ name }) => name === named);
-    return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLES */ .gg.flatMap((role) => covered.filter(({ desiredRole }) => desiredRole === role));
+function needsUpgrade(host, { mode, host: named }) {
+    const isVersionInDoubt = host.name === named && host.keepsExiting;
+    return _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && (isVersionInDoubt || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsVersion */ .hu)(host));
 }
-function selectHosts(facts, request) {
-    const leaderRank = ({ name }) => Number(name === facts.state.observed.leader);
-    const leaderLast = facts.hosts.toSorted((a, b) => leaderRank(a) - leaderRank(b));
-    return listCoveredHosts(leaderLast, request.host)
-        .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host, request))
-        .filter((host) => needsMaintenance(host, request) && !(request.followsApply && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host)));
-}
-function isLeftOutUnlessNamed(facts, host, { mode }) {
-    if (host.needsManualRestart)
-        return !_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades;
-    if (host.current === null)
-        return (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host);
-    return host.node === null && !host.isProvisioned;
-}
-const declaredRoles = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
-function stillListed({ state }, pending) {
+const declaredRoles = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
+function listPendingNames({ state }, { pending }) {
     const roles = declaredRoles(state.desired.cluster);
-    return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLES */ .gg.flatMap((role) => pending.filter((name) => roles.get(name) === role));
+    return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__/* .ROLES */ .gg.flatMap((role) => pending.filter((name) => roles.get(name) === role));
 }
-function listUnfinishedHosts(facts, { pending, active }) {
-    const present = new Set((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(facts.hosts));
-    const names = pending.filter((name) => present.has(name));
-    return stillListed(facts, names)
-        .flatMap((name) => facts.host(name) ?? [])
-        .toSorted((a, b) => Number(b.name === active?.host) - Number(a.name === active?.host));
+function listUnfinishedHosts(facts, record) {
+    const planned = new Map(facts.hosts.map((host) => [host.name, host]));
+    const isInProgress = ({ name }) => name === record.active?.host;
+    return listPendingNames(facts, record)
+        .flatMap((name) => planned.get(name) ?? [])
+        .toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)));
 }
 function isLeftForLater(facts, host) {
+    const active = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active;
+    const isAgentInProgress = active?.host === host.name && active.member === null;
     const isAway = (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
-    const active = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.active;
-    return isAway && (active?.host !== host.name || active.member !== null);
-}
-const targetOfCluster = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts }) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTarget */ .P4)(hosts));
-function findTarget({ state }, named) {
-    const { cluster } = state.desired;
-    return named === null ? targetOfCluster(cluster) : (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTarget */ .P4)(cluster.hosts.filter(({ name }) => name === named));
-}
-function buildInvocation(facts, { mode, host, usesCommand }) {
-    const target = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades ? findTarget(facts, host) : null;
-    return { mode, host, usesCommand, target };
-}
-function continuesRecord(facts, request, record) {
-    const { mode, host, target, usesCommand } = buildInvocation(facts, request);
-    const isSameWork = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades ? target === record.target : usesCommand === record.usesCommand;
-    return mode === record.mode && host === record.host && isSameWork;
-}
-function retargetsRecord(facts, request, record) {
-    const { mode, host, target } = buildInvocation(facts, request);
-    if (request.usesCommand || record.usesCommand)
-        return false;
-    if (mode !== record.mode || host !== record.host || target === record.target)
-        return false;
-    return listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== null);
+    return isAway && !isAgentInProgress;
 }
 
 
@@ -39543,22 +39535,18 @@ function retargetsRecord(facts, request, record) {
 /* harmony export */   wR: () => (/* binding */ checkCommandDeadline)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(112);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(54248);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
 /* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(24136);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35855);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4181);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(69549);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3681);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93041);
-
-
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(69549);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(58766);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78506);
 
 
 
@@ -39583,11 +39571,14 @@ function ownOptions({ allowsUnchanged }) {
 function abandon(record) {
     return { ...resume(record), abandon: true };
 }
+function orAbandon(record, remedy) {
+    return { ...remedy, fallback: [abandon(record)] };
+}
 function describeUnfinished(facts, record, request) {
     const { target, active } = record;
     const snapshot = target === null ? record.snapshot : (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).backup;
-    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(host, (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(target ?? '')?.text ?? null);
-    const caughtUp = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(host, target ?? '');
+    const caughtUp = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
     const work = target === null ? 'A restart' : `An upgrade to ${target}`;
     const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(pending)}`;
@@ -39627,37 +39618,34 @@ function adviseOnRecord(facts, record, request) {
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
         sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
-    const remedy = { ...(record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(resume(record))), fallback: [abandon(record)] };
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+    const remedy = orAbandon(record, record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(resume(record)));
     return { text: sentences.join(' '), remedy };
 }
 function adviseOnNewTarget(facts, record, declared) {
-    if (!(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .retargetsRecord */ .X4)(facts, record, record)) {
-        const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-        if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
-            return {
-                text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`,
-                remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(abandon(record)),
-            };
-        const text = `${cause} To go back, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
-        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
-    }
-    return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
+    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .retargetsRecord */ .X4)(facts, record, record))
+        return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
+    const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
+        return {
+            text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`,
+            remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(abandon(record)),
+        };
+    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+    return { text, remedy: orAbandon(record, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const declaredOf = (host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '';
-    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .findServerPastReturn */ .T4)(facts, declaredOf);
+    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server !== undefined) {
-        const text = `The inventory now declares ${declaredOf(server)}, but ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
-        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
+        const text = `The inventory now declares ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        return { text, remedy: orAbandon(record, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
     }
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
-    const edit = failed && role && role !== failed.desiredRole
-        ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .withArticle */ .vJ)(role)} in the inventory, and `
-        : '';
-    const { text, remedy } = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, resume(record), declaredOf, edit);
-    return { text: `${lead} ${text}`, remedy: { ...(edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : remedy), fallback: [abandon(record)] } };
+    const changesRole = failed && role && role !== failed.desiredRole;
+    const edit = changesRole ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .withArticle */ .vJ)(role)} in the inventory` : '';
+    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, resume(record), _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO, edit);
+    return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : remedy) };
 }
 function mayPredateUpgrade({ members, state: { intent } }) {
     return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
@@ -39665,7 +39653,7 @@ function mayPredateUpgrade({ members, state: { intent } }) {
 function findNewTarget(facts, record) {
     if (mayPredateUpgrade(facts))
         return null;
-    const { target } = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .buildInvocation */ .J8)(facts, record);
+    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .findTarget */ .FB)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -39678,7 +39666,7 @@ function describeDifference(record, request) {
     return `It began ${began} ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(hosts);
     const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
@@ -39691,29 +39679,24 @@ function describeDeferred(record, hosts) {
     const message = `${fixes.join(' ')} Then run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes.`;
     const reconnect = names.map((host) => ({ kind: 'reconnect', host }));
     const actions = [...reconnect, ...uncordons, record.usesCommand ? { kind: 'manual' } : resume(record)];
-    return {
-        code: 'maintenance-pending',
-        message,
-        hosts: names,
-        remedy: { actions, fallback: [abandon(record)] },
-        defers: true,
-    };
+    return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_13__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
         ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
         : `${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    return [...(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .strandedReleaseNotes */ .ed)(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
+    return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
     if (record === null || host === undefined || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
@@ -39722,13 +39705,13 @@ function checkRejoinAfterUpgrade(facts, host) {
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .openDeadline */ .LH)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
     const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`;
-    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)({ kind: 'wait' }), fallback: [abandon(record)] };
+    const remedy = orAbandon(record, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)({ kind: 'wait' }));
     return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
 }
 
@@ -39749,28 +39732,26 @@ function checkCommandDeadline(facts) {
 /* harmony export */   Yy: () => (/* binding */ checkAfterRestart),
 /* harmony export */   _v: () => (/* binding */ checkOtherServersUncordoned),
 /* harmony export */   dT: () => (/* binding */ checkBeforeRestart),
-/* harmony export */   hu: () => (/* binding */ runsVersion),
 /* harmony export */   tt: () => (/* binding */ refuseVersion)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(988);
 /* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50278);
-/* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31747);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(89441);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16812);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96278);
-/* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35454);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26884);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3401);
-/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(88545);
-/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(36084);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80314);
-/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(59089);
-/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68839);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(60217);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
+/* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35454);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26884);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3401);
+/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(88545);
+/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39556);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(36084);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(80314);
+/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(59089);
+/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68839);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(60217);
 
 
 
@@ -39789,16 +39770,15 @@ function checkCommandDeadline(facts) {
 
 
 
-
-function refuse(code, { name }, message, remedy = _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .MANUAL */ .vE) {
+function refuse(code, { name }, message, remedy = _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE) {
     return [{ code, message, hosts: [name], remedy }];
 }
-const listHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
+const listHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_13__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
     if (host.isCordonedByUs)
         return true;
-    return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_8__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
+    return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
 }));
-const checkHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
+const checkHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_13__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
 function checkBeforeRestart(facts, host) {
     const outOfService = listHostsOutOfService(facts);
     const others = outOfService.filter((other) => other !== host);
@@ -39808,14 +39788,14 @@ function checkBeforeRestart(facts, host) {
     return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
 function checkQuorumKept(facts, host) {
-    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__/* .checkVoterRestart */ .S1)(facts, host) : null;
+    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_11__/* .checkVoterRestart */ .S1)(facts, host) : null;
     return refusal === null ? [] : [refusal];
 }
 function checkHealth(facts, hosts = facts.hosts) {
     const refused = (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkEndState */ .$j)(facts, hosts);
     if (refused.length > 0)
         return refused;
-    const finished = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
+    const finished = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
     return hosts.flatMap((host) => {
         const unmet = finished.includes(host.name) && host.current !== null ? (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) : null;
         return unmet === null ? [] : (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseUnmet */ .eq)(facts, host, unmet);
@@ -39823,14 +39803,14 @@ function checkHealth(facts, hosts = facts.hosts) {
 }
 function checkRestartable(facts, host) {
     const { name } = host;
-    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .disruptionBlocker */ .C9)(facts, host);
+    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__/* .disruptionBlocker */ .C9)(facts, host);
     if (blocker?.code === 'old-k3s') {
         const runs = facts.state.observed.isLive ? 'runs' : 'was declared with';
-        const setting = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .upgradesOnApply */ .$c)(facts)
+        const setting = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts)
             ? ` Set ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .UPGRADE */ .XU}: false until a supported release runs and is declared.`
             : '';
-        const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade it without fleet-role, one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)((0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__/* .toolOf */ .wS)(host.host).guide)}.${setting}`;
-        return [(0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .withNewMessage */ .Ev)(blocker, message)];
+        const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .OLDEST_SUPPORTED */ .nq} or later. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseUpgradeByHand */ .xp)(host.host)}${setting}`;
+        return [(0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .withNewMessage */ .Ev)(blocker, message)];
     }
     if (blocker !== null)
         return [blocker];
@@ -39849,105 +39829,48 @@ function checkRole(facts, host) {
 function checkOtherServersUncordoned(facts, host) {
     if (host.desiredRole !== 'server')
         return [];
-    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .requireNoServerOut */ .A)(facts, host);
+    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .requireNoServerOut */ .A)(facts, host);
     if (takenOut !== null)
         return [takenOut];
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(facts.state.intent, 'cordoned-server'))
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__/* .ignoresCheck */ .Y)(facts.state.intent, 'cordoned-server'))
         return [];
     const other = facts.hosts.find((each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs);
     if (other === undefined)
         return [];
-    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
+    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
     return refuse('cordoned-server', host, message);
 }
 function checkNoCordonLeft(hosts) {
     const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
-    return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_18__/* .namesOf */ .eZ)(cordoned))];
+    return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_17__/* .namesOf */ .eZ)(cordoned))];
 }
 function refuseUntilApplied(hosts) {
-    const cause = `An apply has work to do on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_9__/* .listObjects */ .L)(hosts)}.`;
-    return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .findingToNotice */ .jO)('pending-change', { ...(0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .finding */ .gk)(cause, 'Before you repeat this command, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .APPLY */ .pJ), hosts });
+    const cause = `An apply has work to do on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(hosts)}.`;
+    return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .findingToNotice */ .jO)('pending-change', { ...(0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .finding */ .gk)(cause, 'Before you repeat this command, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ), hosts });
 }
 function checkAfterRestart(facts, host, before, target) {
     const unhealthy = (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host]);
     if (unhealthy.length > 0)
         return unhealthy.map((each) => ({ ...each, retryable: true }));
-    if (target !== undefined && !runsVersion(host, target))
+    if (target !== undefined && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, target))
         return refuseVersion(host, target);
     return checkSameNode(facts, host, before, (target ?? before.target) !== undefined);
-}
-function runsVersion({ node }, target) {
-    const running = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .parseK3sVersion */ .$t)(node?.version ?? '');
-    return target !== null && running !== null && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(target, running.text);
 }
 function refuseVersion(host, target) {
     const message = `${host.name} runs k3s ${host.node?.version ?? 'of an unknown version'} instead of ${target}. Make sure that the command or the image provides that release, then run this again.`;
     return refuse('not-verified', host, message);
 }
 function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
-    const { name, node } = host;
-    const keepsVersion = !isUpgrade && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'version-skew');
-    if (keepsVersion && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(before.version ?? '', node?.version ?? '')) {
-        const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('upgrade')}, which checks the path and the order. To accept this version and continue, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('version-skew')}.`;
+    const { name, node, nodeVersion } = host;
+    const keepsVersion = !isUpgrade && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__/* .ignoresCheck */ .Y)(intent, 'version-skew');
+    if (keepsVersion && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .versionsDiffer */ .Oi)(before.version ?? '', nodeVersion)) {
+        const message = `k3s on ${name} has changed from ${before.version} to ${nodeVersion}. To change versions, use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('upgrade')}, which checks the path and the order. To accept this version and continue, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('version-skew')}.`;
         return refuse('not-verified', host, message);
     }
-    if (before.address === undefined || before.address === node?.address || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'node-address'))
+    if (before.address === undefined || before.address === node?.address || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__/* .ignoresCheck */ .Y)(intent, 'node-address'))
         return [];
-    const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('node-address')}.`;
+    const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('node-address')}.`;
     return refuse('not-verified', host, message);
-}
-
-
-/***/ }),
-
-/***/ 56093:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ finishRestart),
-/* harmony export */   E: () => (/* binding */ awaitsWorkloads)
-/* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
-/* harmony import */ var _state_drain_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29483);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(36084);
-/* harmony import */ var _state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17916);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
-
-
-
-
-
-
-function awaitsWorkloads({ state }, host) {
-    const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
-    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(state.intent);
-}
-function finishRestart(facts, host) {
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent))
-        return [{ action: 'uncordon' }];
-    const wait = buildWorkloadWait(facts, host);
-    return host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true }, wait] : [wait];
-}
-function buildWorkloadWait(facts, host) {
-    const { state } = facts;
-    let wait = { action: 'await-workloads', ifUnready: decideIfUnready(facts, host) };
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
-        wait = { ...wait, acceptsStranded: true };
-    if (host.node?.unschedulable && !host.isCordonedByUs)
-        wait = { ...wait, staysCordoned: true };
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
-        wait = { ...wait, takenOut: 'other' };
-    return wait;
-}
-function decideIfUnready(facts, host) {
-    const { state } = facts;
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
-        return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
-    }
-    const isRollout = (0,_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
-    const hasNewRelease = host.did('restart-service') && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.node?.version ?? '');
-    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }
 
 
@@ -39957,31 +39880,41 @@ function decideIfUnready(facts, host) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   BM: () => (/* binding */ finishRestart),
 /* harmony export */   D5: () => (/* binding */ beginRestart),
+/* harmony export */   EX: () => (/* binding */ awaitsWorkloads),
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(36084);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66305);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85315);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _state_drain_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29483);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(36084);
+/* harmony import */ var _state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17916);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66305);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85315);
+
+
+
+
 
 
 
 
 function beginRestart(facts, restart) {
     const { host, why, action } = restart;
-    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .checkBeforeRestart */ .dT)(facts, host);
+    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkBeforeRestart */ .dT)(facts, host);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stop */ .ds)(refused);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused);
     const beforeRestart = [];
     if (host.isSteady && !host.isDrained)
         beforeRestart.push(buildDrain(facts, restart));
     beforeRestart.push(...(restart.preparation ?? []));
     if (beforeRestart.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .batch */ .vA)(host.name, why, ...beforeRestart);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host.name, why, ...beforeRestart);
     const waits = restart.awaitsAtOnce ? awaitReturn(facts, restart, host.node?.beforeRestart ?? {}) : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
 }
 function withBackup(action) {
     if (action.action === 'restart-service')
@@ -39999,27 +39932,57 @@ function buildDrain({ members, hosts }, { host, action }) {
     return isOnlyServer ? { ...host.drainAction, keepsDns: true } : host.drainAction;
 }
 function recordNode(host) {
-    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
+    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
 }
 function verifyRestart(facts, restart, before) {
     const { host, why, action } = restart;
     const wasAwaitedSinceRestart = host.did('await-ready', action.action);
     if (!wasAwaitedSinceRestart)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
-    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
-    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stop */ .ds)(refused) : null;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
+    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
+    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused) : null;
 }
 function awaitReturn(facts, restart, before) {
     const { role } = restart.host.host;
     const { version } = restart.action;
-    const reachesKubelet = before.reachesKubelet === true && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(facts.state.intent, 'node-address');
+    const reachesKubelet = before.reachesKubelet === true && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoresCheck */ .Y)(facts.state.intent, 'node-address');
     const awaitReady = {
         action: 'await-ready',
         role,
         ...(version !== undefined && { version }),
         ...(reachesKubelet && { reachesKubelet }),
     };
-    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
+    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
+}
+function awaitsWorkloads({ state }, host) {
+    const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
+    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(state.intent);
+}
+function finishRestart(facts, host) {
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent))
+        return [{ action: 'uncordon' }];
+    const wait = buildWorkloadWait(facts, host);
+    return host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true }, wait] : [wait];
+}
+function buildWorkloadWait(facts, host) {
+    const { state } = facts;
+    let wait = { action: 'await-workloads', ifUnready: decideIfUnready(facts, host) };
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
+        wait = { ...wait, acceptsStranded: true };
+    if (host.node?.unschedulable && !host.isCordonedByUs)
+        wait = { ...wait, staysCordoned: true };
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
+        wait = { ...wait, takenOut: 'other' };
+    return wait;
+}
+function decideIfUnready(facts, host) {
+    const { state } = facts;
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
+        return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
+    }
+    const isRollout = (0,_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
+    const hasNewRelease = host.did('restart-service') && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
+    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }
 
 
@@ -41717,12 +41680,10 @@ function checkRoutes(hostName, routes, probes) {
 /* harmony export */ });
 /* harmony import */ var _diagnosis_host_installation_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32014);
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33378);
-/* harmony import */ var _state_host_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80921);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55988);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(24136);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35855);
-
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55988);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35855);
 
 
 
@@ -41730,27 +41691,27 @@ function checkRoutes(hostName, routes, probes) {
 
 
 function waivesChecks(facts, plan, host) {
-    return isRepair(facts, plan, host) && !(0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isPendingReplacement */ .yi)(facts, host);
+    return isRepair(facts, plan, host) && !(0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isPendingReplacement */ .yi)(facts, host);
 }
 function proceedsWhileBlocked(facts, plan, host) {
-    if ((0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isPendingReplacement */ .yi)(facts, host))
+    if ((0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isPendingReplacement */ .yi)(facts, host))
         return isUnsafeToLeave(facts, plan, host);
-    return isRepair(facts, plan, host) && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .listPendingReplacements */ .Jk)(facts, host).length === 0;
+    return isRepair(facts, plan, host) && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .listPendingReplacements */ .Jk)(facts, host).length === 0;
 }
 function isRepair(facts, plan, host) {
     const { intent } = facts.state;
     if (intent.maintenance !== undefined)
         return resumesNodeRestart(facts, plan, host);
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isNodeOperation */ .os)(intent))
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .isNodeOperation */ .os)(intent))
         return !plan.has(host, 'take-out');
     if (host.current === null)
-        return (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isGivenUp */ .hF)(facts, host);
+        return (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isGivenUp */ .hF)(facts, host);
     return isRepairOfReachedHost(facts, plan, host);
 }
 function resumesNodeRestart(facts, plan, host) {
     if (host.entry.isOutOfTurn)
         return host.keepsExiting;
-    const isInProgress = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name;
+    const isInProgress = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name;
     const disruptsWorkingNode = host.isInService && plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .displacesPods */ .n4);
     return isInProgress && !disruptsWorkingNode;
 }
@@ -41766,7 +41727,7 @@ function isRepairOfReachedHost(facts, plan, host) {
     return onlyReturnsToService(plan, host);
 }
 function isUnsafeToLeave(facts, plan, host) {
-    if (host.isSuperseded || (0,_state_host_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .isUnprovisionedServer */ .B)(host) || (0,_diagnosis_host_installation_js__WEBPACK_IMPORTED_MODULE_0__/* .canGuardAgent */ .TM)(facts, host))
+    if (host.isSuperseded || (0,_diagnosis_host_installation_js__WEBPACK_IMPORTED_MODULE_0__/* .needsGuardsBeforeInstallation */ .JD)(facts, host))
         return true;
     if (host.hasFenceFile && !isNewlyInstalled(host) && (host.node !== null || host.isMember))
         return true;
@@ -42180,7 +42141,7 @@ class Scope extends PlannedSteps {
     }
     #hasMoreThanHousekeeping(host) {
         const steps = this.stepsOf(host);
-        if ((0,host_facts/* isUnprovisionedServer */.B)(host) || (0,installation/* canGuardAgent */.TM)(this.facts, host))
+        if ((0,installation/* needsGuardsBeforeInstallation */.JD)(this.facts, host))
             return steps.length > 0;
         return !steps.every(step_properties/* isPrerequisite */.Tk);
     }
@@ -42239,8 +42200,8 @@ const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder 
 function checkKnownIssues(scope) {
     const byRole = [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()];
     const merged = byRole.flatMap((hosts) => (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .mergeByEvidence */ .Jr)(hosts.flatMap((host) => checkHost(scope, host))));
-    const unchecked = scope.changing.flatMap(({ name, host }) => {
-        const found = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_0__/* .describeUncheckedRelease */ .hM)(host.k3sVersion?.text ?? '');
+    const unchecked = scope.changing.flatMap(({ name, declaredVersion }) => {
+        const found = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_0__/* .describeUncheckedRelease */ .hM)(declaredVersion);
         return found === null ? [] : result('warning', [name], found.cause, found.fix);
     });
     return [
@@ -42255,8 +42216,8 @@ const CGROUP_V2_SINCE = 35;
 function listHostsLosingCgroupV1({ facts, changing }) {
     if (!_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades)
         return [];
-    const needsV2 = (version) => ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(version ?? '') ?? 0) >= CGROUP_V2_SINCE;
-    return changing.filter(({ host, node }) => needsV2(host.k3sVersion?.text) && !needsV2(node?.version));
+    const needsV2 = (version) => ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(version) ?? 0) >= CGROUP_V2_SINCE;
+    return changing.filter((host) => needsV2(host.declaredVersion) && !needsV2(host.nodeVersion));
 }
 function checkCgroups(scope, probes) {
     const onV1 = [];
@@ -42319,9 +42280,10 @@ function adviseOnSkew(facts, name, installed) {
     const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
     return { fix, actions: [...reverts, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade] };
 }
-function adviseCatchingUp(facts, { name, host }, version) {
+function adviseCatchingUp(facts, agent, version) {
+    const { name, host } = agent;
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
-    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
+    const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(agent);
     const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
     const warning = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, version)
         ? `The upgrade to ${version} has failed or was abandoned, so first fix any fault that it had on ${name}. `
@@ -42353,8 +42315,8 @@ var former_hosts = __webpack_require__(86790);
 var make_plan = __webpack_require__(23415);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
-var select_hosts = __webpack_require__(93041);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/match-record.js
+var match_record = __webpack_require__(78506);
 // EXTERNAL MODULE: ./lib/state/desired.js
 var state_desired = __webpack_require__(82635);
 // EXTERNAL MODULE: ./lib/state/facts.js + 4 modules
@@ -42408,8 +42370,8 @@ function isStillLost(name, cluster, newer) {
     return (0,lost_hosts/* countInLostHosts */.AH)(newer, name) >= (0,lost_hosts/* countInLostHosts */.AH)(cluster, name);
 }
 
-// EXTERNAL MODULE: ./lib/reconcile/observe/observe-cluster.js + 5 modules
-var observe_cluster = __webpack_require__(28362);
+// EXTERNAL MODULE: ./lib/reconcile/observe/observe-cluster.js + 4 modules
+var observe_cluster = __webpack_require__(22824);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/stale-commit.js
 var stale_commit = __webpack_require__(31711);
 ;// CONCATENATED MODULE: ./lib/reconcile/assess/ancestry.js
@@ -42655,7 +42617,7 @@ function needsLeader(facts, record) {
     const endsWithUpgrade = ['proposal', 'change'].includes(command_properties/* COMMANDS */.Lo[intent.mode].report) && (0,after_apply/* isUpgradeDue */.nc)(facts);
     const coversAllHosts = intent.maintenance?.host === null || endsWithUpgrade;
     const stored = record?.maintenance;
-    const hasBegun = stored !== undefined && !(0,select_hosts/* retargetsRecord */.X4)(facts, stored, stored);
+    const hasBegun = stored !== undefined && !(0,match_record/* retargetsRecord */.X4)(facts, stored, stored);
     return coversAllHosts && !hasBegun && facts.members.apiServers.length > 1;
 }
 async function findLeader(servers, { hosts }) {
@@ -42957,13 +42919,17 @@ const ANY_INTENT = {
 };
 async function withJoinUrlProbes(desired, observed, { hosts, cluster, sleep }) {
     const endpoints = await observeEndpoints(desired, observed, hosts, sleep);
-    const facts = new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ desired, observed: { ...observed, endpoints }, intent: ANY_INTENT });
+    const facts = factsWithProbes(desired, observed, endpoints);
     return { ...observed, endpoints, certificateNames: await (0,_certificate_names_js__WEBPACK_IMPORTED_MODULE_3__/* .observeCertificateNames */ .k_)(facts, cluster) };
+}
+function factsWithProbes(desired, observed, endpoints) {
+    const hasProbes = Boolean(endpoints?.size || observed.endpoints?.size);
+    return new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ desired, observed: hasProbes ? { ...observed, endpoints } : observed, intent: ANY_INTENT });
 }
 async function observeEndpoints(desired, observed, hosts, sleep) {
     if (hosts.reach === undefined)
         return undefined;
-    const facts = new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ desired, observed: { ...observed, endpoints: undefined }, intent: ANY_INTENT });
+    const facts = factsWithProbes(desired, observed, undefined);
     const hasBegun = observed.done.length > 0;
     const probes = new Map(hasBegun ? observed.endpoints : []);
     const usersByUrl = Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '');
@@ -43183,7 +43149,7 @@ function mayBeServer({ role }, observation) {
 
 /***/ }),
 
-/***/ 28362:
+/***/ 22824:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -43434,40 +43400,8 @@ function memberListKey({ members }) {
     return names.sort().join();
 }
 
-// EXTERNAL MODULE: ./lib/state/observed/host.js
-var observed_host = __webpack_require__(39162);
-;// CONCATENATED MODULE: ./lib/reconcile/observe/only-members.js
-
-
-const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
-async function detectOnlyMembers(contacted, { hosts, servers }, client) {
-    const isApiUp = [...servers.values()].some(({ identity }) => identity.kind === 'known');
-    if (isApiUp)
-        return hosts;
-    if ([...hosts.values()].some((host) => (0,observed_host/* recoveryFilesOf */.S0)(host).marker !== null))
-        return hosts;
-    const withEtcdData = contacted.flatMap((host) => {
-        const current = hosts.get(host.name);
-        return current?.kind === 'reached' && hasEtcdData(current) ? [{ host, current }] : [];
-    });
-    if (withEtcdData.length < 2)
-        return hosts;
-    const inspected = await Promise.all(withEtcdData
-        .filter(({ current }) => needsInspection(current))
-        .map(async ({ host, current }) => {
-        const database = (0,known/* valueOr */.dd)(await client.inspectDatastore(host, DATABASE_QUERY), null);
-        return [host.name, { ...current, isOnlyMember: database?.members?.length === 1 }];
-    }));
-    return new Map([...hosts, ...inspected]);
-}
-function hasEtcdData(host) {
-    return (0,observed_host/* holdsServerData */.Ug)(host, false) && (0,known/* valueOr */.dd)(host.datastore, null) === 'etcd';
-}
-function needsInspection({ isOnlyMember, joinUrl, services }) {
-    const isRunning = (0,known/* valueOr */.dd)(services, null)?.server.state === 'running';
-    return isOnlyMember === undefined && joinUrl === '' && !isRunning;
-}
-
+// EXTERNAL MODULE: ./lib/reconcile/observe/only-members.js
+var only_members = __webpack_require__(45955);
 ;// CONCATENATED MODULE: ./lib/reconcile/observe/observe-cluster.js
 
 
@@ -43509,7 +43443,7 @@ async function observeOnce(desired, clients, history, reusedHosts, earlier) {
     }
     servers = new Map([...servers].filter(([, { sshError }]) => sshError === undefined));
     servers = await withEtcdLeaders(serving, servers, clients.hosts);
-    const withMembers = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
+    const withMembers = await (0,only_members/* detectOnlyMembers */.d)(contacted, { hosts, servers }, clients.hosts);
     const inspectedHosts = await withInstalledRelease(desired, withMembers, clients.hosts);
     const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
     const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints, certificateNames };
@@ -43555,6 +43489,49 @@ async function readLastApplied(servers, clients) {
             return record.value;
     }
     return null;
+}
+
+
+/***/ }),
+
+/***/ 45955:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $: () => (/* binding */ DATABASE_QUERY),
+/* harmony export */   d: () => (/* binding */ detectOnlyMembers)
+/* harmony export */ });
+/* harmony import */ var _state_observed_host_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39162);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88313);
+
+
+const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
+async function detectOnlyMembers(contacted, { hosts, servers }, client) {
+    const isApiUp = [...servers.values()].some(({ identity }) => identity.kind === 'known');
+    if (isApiUp)
+        return hosts;
+    if ([...hosts.values()].some((host) => (0,_state_observed_host_js__WEBPACK_IMPORTED_MODULE_0__/* .recoveryFilesOf */ .S0)(host).marker !== null))
+        return hosts;
+    const withEtcdData = contacted.flatMap((host) => {
+        const current = hosts.get(host.name);
+        return current?.kind === 'reached' && hasEtcdData(current) ? [{ host, current }] : [];
+    });
+    if (withEtcdData.length < 2)
+        return hosts;
+    const inspected = await Promise.all(withEtcdData
+        .filter(({ current }) => needsInspection(current))
+        .map(async ({ host, current }) => {
+        const database = (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(await client.inspectDatastore(host, DATABASE_QUERY), null);
+        return [host.name, { ...current, isOnlyMember: database?.members?.length === 1 }];
+    }));
+    return new Map([...hosts, ...inspected]);
+}
+function hasEtcdData(host) {
+    return (0,_state_observed_host_js__WEBPACK_IMPORTED_MODULE_0__/* .holdsServerData */ .Ug)(host, false) && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(host.datastore, null) === 'etcd';
+}
+function needsInspection({ isOnlyMember, joinUrl, services }) {
+    const isRunning = (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(services, null)?.server.state === 'running';
+    return isOnlyMember === undefined && joinUrl === '' && !isRunning;
 }
 
 
@@ -44346,7 +44323,7 @@ function checkSameVersion(scope, host, { path, installed }, probes) {
     const result = (0,check/* createResultBuilder */.Vt)('version-skew');
     if (installed.kind === 'unknown')
         return [result('unknown', [name], `${path} on ${name} reports no k3s version: ${installed.why}.`, 'Reinstall it.')];
-    if (!(0,k3s_version/* versionsDiffer */.Oi)(installed.value, node?.version ?? ''))
+    if (!(0,k3s_version/* versionsDiffer */.Oi)(installed.value, host.nodeVersion))
         return [];
     const label = `${path} on ${name}`;
     const fix = `Put back the binary of ${node?.version}. Or declare ${installed.value} in the inventory ` +
@@ -44425,9 +44402,9 @@ var skew = __webpack_require__(8680);
 function checkNewAgents(scope, starts, probes) {
     const { facts } = scope;
     const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
-    const oldest = (0,k3s_version/* oldestOf */.TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
+    const oldest = (0,k3s_version/* oldestOf */.TW)([...staying, ...scope.joining].map((host) => host.nodeVersion));
     return scope.changing.flatMap((host) => {
-        const { name, node, desiredRole } = host;
+        const { name, desiredRole } = host;
         if (desiredRole !== 'agent' || !scope.has(host, 'prepare-service'))
             return [];
         const fail = (evidence, fix) => [
@@ -44435,7 +44412,7 @@ function checkNewAgents(scope, starts, probes) {
         ];
         const unstarted = host.isMember ? (0,progress/* findUnstartedRelease */.VR)(facts, host) : null;
         if (unstarted !== null) {
-            const fix = `Keep ${name} a server until it works: declare ${(0,tools_advice/* spellForInventory */.kL)(host.host, node?.version ?? '')} again, and run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)}.`;
+            const fix = `Keep ${name} a server until it works: declare ${(0,tools_advice/* spellForInventory */.kL)(host.host, host.nodeVersion)} again, and run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)}.`;
             const actions = [{ kind: 'declare', host: name, role: 'server' }, remedy/* APPLY */.pJ];
             return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
         }
@@ -44455,7 +44432,7 @@ function findInstalledRelease(host, starts, probes) {
     if (image)
         return image.state === 'ready' ? (0,known/* valueOr */.dd)(image.version, '') : '';
     const probed = (0,preflight_evidence/* measured */.j)(probes, host.name, ({ version }) => version);
-    return (0,known/* valueOr */.dd)(probed, host.node?.version ?? '');
+    return (0,known/* valueOr */.dd)(probed, host.nodeVersion);
 }
 
 // EXTERNAL MODULE: ./lib/state/volumes.js
@@ -44849,24 +44826,31 @@ async function findRouteToUnlistedApi(facts, { hosts }) {
 
 
 async function findUnlistedMajority(facts, databases, clients) {
-    const peers = databases
-        .filter(({ isForeign }) => !isForeign)
-        .flatMap(({ peerUrls = {} }) => Object.entries(peerUrls));
-    const urls = new Map(peers.map(([member, url]) => [(0,_plan_recovery_evidence_js__WEBPACK_IMPORTED_MODULE_0__/* .nodeNameIn */ .tq)(member), url]));
-    const listedUrls = new Set(facts.hosts.flatMap(({ host }) => urls.get(host.nodeName ?? host.name) ?? []));
-    const unlisted = [...urls].filter(([, url]) => !listedUrls.has(url));
-    if (unlisted.length <= listedUrls.size)
+    const peers = listPeers(databases);
+    const listedNames = new Set(facts.hosts.map(({ host }) => host.nodeName ?? host.name));
+    const listedUrls = new Set(peers.filter(({ nodeName }) => listedNames.has(nodeName)).map(({ url }) => url));
+    const outnumberListed = (members) => members.length > listedUrls.size;
+    const unlisted = peers.filter(({ url }) => !listedUrls.has(url));
+    if (!outnumberListed(unlisted))
         return [];
+    const verdicts = await Promise.all(unlisted.map((peer) => mayBeRunning(facts, peer, clients)));
+    const running = unlisted.filter((_, index) => verdicts[index]);
+    return outnumberListed(running) ? running.map(({ nodeName }) => nodeName) : [];
+}
+function listPeers(databases) {
+    const ownDatabases = databases.filter(({ isForeign }) => !isForeign);
+    const members = ownDatabases.flatMap(({ peerUrls = {} }) => Object.entries(peerUrls));
+    const urlsByNode = new Map(members.map(([member, url]) => [(0,_plan_recovery_evidence_js__WEBPACK_IMPORTED_MODULE_0__/* .nodeNameIn */ .tq)(member), url]));
+    return [...urlsByNode].map(([nodeName, url]) => ({ nodeName, url }));
+}
+async function mayBeRunning(facts, { nodeName, url }, { hosts }) {
     const origin = facts.hosts.find((host) => host.isSteady && (0,_preflight_scope_js__WEBPACK_IMPORTED_MODULE_1__/* .isRunning */ .W_)(host)) ?? facts.hosts.find(_preflight_scope_js__WEBPACK_IMPORTED_MODULE_1__/* .canProbe */ .rt);
-    const hasUnnamedHost = facts.hosts.some(({ host, current }) => current === null && host.nodeName === null);
-    const mayRun = await Promise.all(unlisted.map(async ([name, url]) => {
-        const probe = origin && (await clients.hosts.reach?.(origin.host, url, origin.runningRole ?? 'server'));
-        if (probe?.answers.kind === 'known')
-            return probe.answers.value;
-        return !hasUnnamedHost && !facts.state.desired.cluster.lostHosts?.includes(name);
-    }));
-    const names = unlisted.filter((_, index) => mayRun[index]).map(([name]) => name);
-    return names.length > listedUrls.size ? names : [];
+    const probe = origin && (await hosts.reach?.(origin.host, url, origin.runningRole ?? 'server'));
+    if (probe?.answers.kind === 'known')
+        return probe.answers.value;
+    const isDeclaredLost = facts.state.desired.cluster.lostHosts?.includes(nodeName);
+    const mayBeListedHost = facts.hosts.some(({ host, current }) => current === null && host.nodeName === null);
+    return !isDeclaredLost && !mayBeListedHost;
 }
 
 
@@ -45874,6 +45858,8 @@ var reconcile_clients = __webpack_require__(43920);
 var leaderless = __webpack_require__(7159);
 // EXTERNAL MODULE: ./lib/reconcile/status/candidates.js
 var reconcile_status_candidates = __webpack_require__(6873);
+// EXTERNAL MODULE: ./lib/reconcile/observe/only-members.js
+var only_members = __webpack_require__(45955);
 // EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-api.js
 var unlisted_api = __webpack_require__(97475);
 // EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-majority.js
@@ -45884,7 +45870,7 @@ var unlisted_majority = __webpack_require__(14228);
 
 
 
-const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
+
 async function inspectDatabases(facts, datastores, clients) {
     const isOutage = !facts.members.isApiUp;
     if (!isOutage || facts.members.recoveries.pending.length > 0)
@@ -45894,7 +45880,7 @@ async function inspectDatabases(facts, datastores, clients) {
         const probe = datastores.get(name);
         if (probe?.metrics.kind !== 'unknown')
             return [];
-        const inspected = (0,known/* valueOr */.dd)(await clients.hosts.inspectDatastore(host, DATABASE_QUERY), null);
+        const inspected = (0,known/* valueOr */.dd)(await clients.hosts.inspectDatastore(host, only_members/* DATABASE_QUERY */.$), null);
         if (inspected?.hasDamagedDatabase)
             marked.set(name, { ...probe, isDamaged: true });
         return inspected ?? [];
@@ -48785,7 +48771,8 @@ function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
 function explainMatchingHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== true)
         return null;
-    const exceptions = [...new Set(plan.notes.filter(_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .isHostNote */ .Di).flatMap(({ hosts }) => hosts))];
+    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .isHostNote */ .Di)(note) || note.code === 'hosts-headscale');
+    const exceptions = [...new Set(notes.flatMap(({ hosts }) => hosts))];
     if (exceptions.length === 0)
         return describeNothingToDo(report, plan, 'every host matches the inventory');
     return describeNothingToDo(report, plan, `every host except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
@@ -50859,8 +50846,7 @@ class Endpoints {
         if (server !== undefined || this.answers(url) === true)
             return server;
         const owner = hostAt(name) ?? named;
-        const mayBeProxy = !state.observed.isLive && owner?.desiredRole === 'agent' && !isOrWasMember(owner);
-        return mayBeProxy ? undefined : owner;
+        return !state.observed.isLive && owner && mayRunProxy(owner) ? undefined : owner;
     }
     #findMemberAt(address) {
         const { hosts, members } = this.#facts;
@@ -50876,6 +50862,9 @@ class Endpoints {
         const reporting = this.#facts.hosts.filter(({ node }) => node?.addresses?.includes(address));
         return reporting.length === 1 ? reporting[0] : undefined;
     }
+}
+function mayRunProxy(host) {
+    return host.desiredRole === 'agent' && !isOrWasMember(host);
 }
 function isOrWasMember({ isMember, entry }) {
     return isMember || entry.before?.role === 'server';
@@ -50976,8 +50965,7 @@ class JoinUrls {
         const target = this.targetOf(url);
         if (target === undefined)
             return true;
-        const isAgent = target.desiredRole === 'agent' && target.entry.before?.role !== 'server' && !target.isMember;
-        return isAgent && this.#hostAt(url) === undefined && this.#isDeclared(this.#addressIn(url) ?? '');
+        return mayRunProxy(target) && this.#hostAt(url) === undefined && this.#isDeclared(this.#addressIn(url) ?? '');
     }
     #hasAddress({ host, node, entry: { before } }, address) {
         if (!(0,addresses/* isAddressAssumed */.TE)(host))
@@ -51178,7 +51166,7 @@ class Facts {
     }
     #build(entry) {
         const declared = new host_facts/* HostFacts */.U(this.state, this.members, entry);
-        const outOfTurn = (0,out_of_turn/* outOfTurnEntry */.F)(this.state, this.members, declared);
+        const outOfTurn = (0,out_of_turn/* outOfTurnEntry */.F)(this, declared);
         return outOfTurn === null ? declared : new host_facts/* HostFacts */.U(this.state, this.members, outOfTurn);
     }
     get joinUrls() {
@@ -51299,6 +51287,12 @@ class HostFacts {
     }
     get name() {
         return this.host.name;
+    }
+    get declaredVersion() {
+        return this.host.k3sVersion?.text ?? '';
+    }
+    get nodeVersion() {
+        return this.node?.version ?? '';
     }
     get answersSsh() {
         return this.observation?.kind === 'reached' || this.observation?.answersSsh === true;
@@ -53425,20 +53419,20 @@ function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
 /* harmony export */   wI: () => (/* binding */ ownMaintenance),
 /* harmony export */   xH: () => (/* binding */ hasActiveGuards)
 /* harmony export */ });
+/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(171);
+
 function currentMaintenance({ members, state }) {
     const record = members.record?.maintenance ?? null;
     const request = state.intent.maintenance;
     if (record === null || request === undefined)
         return record;
-    const continuesRecord = record.mode === request.mode && record.host === request.host;
-    if (continuesRecord && record.usesCommand && request.allowsUnchanged)
-        return { ...record, allowsUnchanged: true };
-    return record;
+    const addsOption = (0,_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRecordOf */ .v)(record, request) && record.usesCommand && request.allowsUnchanged;
+    return addsOption ? { ...record, allowsUnchanged: true } : record;
 }
 function ownMaintenance(facts) {
     const record = currentMaintenance(facts);
     const request = facts.state.intent.maintenance;
-    return record?.mode === request?.mode && record?.host === request?.host ? record : null;
+    return record && request && (0,_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRecordOf */ .v)(record, request) ? record : null;
 }
 function openDeadline(facts) {
     const deadline = currentMaintenance(facts)?.active?.deadline ?? null;
@@ -53781,19 +53775,19 @@ const pathContext = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B
     ...(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))),
     upgradesOnApply: (0,_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .upgradesOnApply */ .$c)(facts),
 }));
-function findUpgradeFaults(facts, { host, node, isMember }) {
-    const target = host.k3sVersion?.text ?? '';
-    const faults = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(node?.version ?? '', target, isMember, pathContext(facts));
-    if (host.role === 'server')
+function findUpgradeFaults(facts, host) {
+    const { nodeVersion, declaredVersion: target } = host;
+    const faults = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(nodeVersion, target, host.isMember, pathContext(facts));
+    if (host.host.role === 'server')
         return faults;
     if (faults[0]?.kind === 'downgrade')
-        return [{ kind: 'downgrade', message: `${node?.version} to ${target} is a downgrade.` }];
+        return [{ kind: 'downgrade', message: `${nodeVersion} to ${target} is a downgrade.` }];
     const lead = ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(target) ?? 0) - ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)((0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values())) ?? 0);
     return lead <= 1 ? faults.filter(({ kind }) => kind !== 'skipped-minor') : faults;
 }
-function findPeerFaults(facts, { host, isMember }) {
+function findPeerFaults(facts, { declaredVersion, isMember }) {
     return [...(isMember ? (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values() : [])]
-        .flatMap((version) => (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(version, host.k3sVersion?.text ?? '', true, pathContext(facts)))
+        .flatMap((version) => (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(version, declaredVersion, true, pathContext(facts)))
         .filter(({ kind }) => kind !== 'downgrade');
 }
 function adviseDowngradeOf(hosts) {
@@ -53802,12 +53796,12 @@ function adviseDowngradeOf(hosts) {
     if (example === undefined)
         return null;
     const datastore = server?.isMember ? 'etcd' : 'sqlite';
-    return (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseDowngrade */ .gV)(example.node?.version ?? '', example.host.k3sVersion?.text ?? '', server ? datastore : null);
+    return (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseDowngrade */ .gV)(example.nodeVersion, example.declaredVersion, server ? datastore : null);
 }
 function findUpgradeIssues(facts, host) {
     const exposures = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .listExposures */ .v7)(host.host, vpnOf(facts, host));
-    const target = host.host.k3sVersion?.text ?? '';
-    const present = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .issuesIn */ .sQ)(host.node?.version ?? '', exposures).map(({ issue }) => issue);
+    const target = host.declaredVersion;
+    const present = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .issuesIn */ .sQ)(host.nodeVersion, exposures).map(({ issue }) => issue);
     return (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .issuesIn */ .sQ)(target, exposures)
         .filter(({ issue }) => !present.includes(issue))
         .map(({ effect, isInferred, fixedIn }) => ({
@@ -53816,7 +53810,7 @@ function findUpgradeIssues(facts, host) {
         isInferred,
     }));
 }
-const memberVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map(({ node }) => node?.version ?? ''));
+const memberVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map((host) => host.nodeVersion));
 function describeFix(facts, host, fixedIn) {
     if (fixedIn === null)
         return `Choose another release: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
@@ -53840,9 +53834,11 @@ function describeFix(facts, host, fixedIn) {
 /* harmony export */   F: () => (/* binding */ outOfTurnEntry),
 /* harmony export */   H: () => (/* binding */ serverVersions)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50278);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
+/* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(171);
 /* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88545);
+
 
 
 
@@ -53853,24 +53849,24 @@ const serverVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */
     });
     return new Map(servers.map(({ host }) => [host.name, members.nodes?.get(host.nodeName ?? '')?.version ?? '']));
 });
-function outOfTurnEntry(state, members, named) {
+function outOfTurnEntry(facts, named) {
     const { entry, host, node } = named;
-    const request = state.intent.maintenance;
+    const request = facts.state.intent.maintenance;
     if (request?.host !== host.name || !_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.usesCommand)
         return null;
-    const record = members.record?.maintenance;
-    const hasOwnRecord = record?.host === host.name && record.mode === request.mode;
+    const record = facts.members.record?.maintenance;
+    const hasOwnRecord = record && (0,_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_2__/* .isRecordOf */ .v)(record, request);
     if (node === null || hasOwnRecord || named.did('end-maintenance'))
         return null;
     if (named.isMember || named.isUp('server') || named.current?.roleFile === 'server') {
         const isRepair = named.service('server')?.isCrashLooping || named.did('record-node');
         return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
     }
-    const limit = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .oldestOf */ .TW)(serverVersions({ state, members }).values());
-    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(node.version ?? '', limit) && !named.did('record-node');
+    const limit = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .oldestOf */ .TW)(serverVersions(facts).values());
+    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(named.nodeVersion, limit) && !named.did('record-node');
     const catchesUp = !named.service('agent')?.isCrashLooping && (isBehind || node.beforeRestart?.target === limit);
     let { k3sVersion } = host;
-    if (k3sVersion !== null && catchesUp && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(limit, k3sVersion.text))
+    if (k3sVersion !== null && catchesUp && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(limit, k3sVersion.text))
         k3sVersion = { ...k3sVersion, text: limit };
     return { ...entry, isOutOfTurn: true, host: { ...host, role: 'agent', k3sVersion } };
 }
@@ -53887,6 +53883,8 @@ function outOfTurnEntry(state, members, named) {
 /* harmony export */   BE: () => (/* binding */ runsOlderVersion),
 /* harmony export */   CJ: () => (/* binding */ runsHaltedRelease),
 /* harmony export */   Ch: () => (/* binding */ isOperatorsUpgrade),
+/* harmony export */   Do: () => (/* binding */ isLaterPatchDeclared),
+/* harmony export */   FO: () => (/* binding */ targetVersionOf),
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   Pj: () => (/* binding */ isDown),
@@ -53894,16 +53892,21 @@ function outOfTurnEntry(state, members, named) {
 /* harmony export */   VR: () => (/* binding */ findUnstartedRelease),
 /* harmony export */   au: () => (/* binding */ hasUpgradeFailed),
 /* harmony export */   eW: () => (/* binding */ formatHalted),
+/* harmony export */   hu: () => (/* binding */ runsVersion),
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
+/* harmony export */   qq: () => (/* binding */ hasServer),
+/* harmony export */   tH: () => (/* binding */ listReleases),
 /* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50278);
-/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
-/* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3401);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88545);
-/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24136);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
+/* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3401);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88545);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24136);
+
 
 
 
@@ -53913,13 +53916,27 @@ function upgradesOnApply({ state }) {
     return state.desired.cluster.settings?.upgradesOnApply === true;
 }
 function hasUnfinishedUpgrade(facts) {
-    return ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.target ?? null) !== null;
+    return ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.target ?? null) !== null;
 }
-function runsOlderVersion({ node, host, entry }) {
-    return !entry.leaving && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(node?.version ?? '', host.k3sVersion?.text ?? '');
+function targetVersionOf(host) {
+    return (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.declaredVersion)?.text ?? '';
 }
-function runsNewerVersion({ node, host, entry }) {
-    return !entry.leaving && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(host.k3sVersion?.text ?? '', node?.version ?? '');
+function runsVersion(host, version = targetVersionOf(host)) {
+    const areExact = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(version) !== null && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.nodeVersion) !== null;
+    return areExact && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(version, host.nodeVersion);
+}
+function runsOlderVersion(host) {
+    return !host.entry.leaving && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(host.nodeVersion, host.declaredVersion);
+}
+function runsNewerVersion(host) {
+    return !host.entry.leaving && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(host.declaredVersion, host.nodeVersion);
+}
+function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }) {
+    const installed = current?.installedRelease ?? '';
+    return (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(installed, declaredVersion) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(declaredVersion, installed, !isOnSqlite);
+}
+function hasServer(host) {
+    return host.isMember || host.isUp('server');
 }
 function findManualUpgrade({ hosts }) {
     return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));
@@ -53928,18 +53945,18 @@ function formatTarget(hosts) {
     return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');
 }
 function listReleases(target) {
-    return (target?.split(', ') ?? []).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(each) !== null);
+    return (target?.split(', ') ?? []).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(each) !== null);
 }
 function isAmong(version, target) {
-    return listReleases(target).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(each, version));
+    return listReleases(target).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(each, version));
 }
 function formatHalted(facts, failed = null, resumed = null) {
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .oldestOf */ .TW)(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
-    const earlier = listReleases(facts.members.record?.haltedUpgrade).filter((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(each, oldest) && !isAmong(each, failed));
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
+    const earlier = listReleases(facts.members.record?.haltedUpgrade).filter((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(each, oldest) && !isAmong(each, failed));
     return [...earlier, ...listReleases(failed)].filter((each) => !isAmong(each, resumed)).join(', ') || null;
 }
 function hasUpgradeFailed(facts) {
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return false;
     const isTargetHalted = record.target.split(', ').every((each) => isAmong(each, facts.members.record?.haltedUpgrade));
@@ -53948,27 +53965,27 @@ function hasUpgradeFailed(facts) {
 function isHalted(facts, version) {
     if (isAmong(version, facts.members.record?.haltedUpgrade))
         return true;
-    return isAmong(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
+    return isAmong(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
 }
 function runsHaltedRelease(facts, hosts) {
-    return hosts.every(({ node }) => isHalted(facts, node?.version ?? ''));
+    return hosts.every((host) => isHalted(facts, host.nodeVersion));
 }
 function listHaltedHosts(facts) {
-    return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.host.k3sVersion?.text ?? ''));
+    return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.declaredVersion));
 }
 function listTriedReleases(facts, host) {
     const own = listReleases(host.node?.beforeRestart?.target);
     if (findFailedNode(facts) === host)
-        return [...listReleases((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.target), ...own];
+        return [...listReleases((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.target), ...own];
     const halted = listReleases(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
-    return [...halted.filter((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(each, host.node?.version ?? '')), ...own];
+    return [...halted.filter((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(each, host.nodeVersion)), ...own];
 }
 function findUnstartedRelease(facts, host) {
     if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping)
         return null;
-    if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
+    if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
         return null;
-    return listTriedReleases(facts, host).findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(each, host.node?.version ?? '')) ?? null;
+    return listTriedReleases(facts, host).findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(each, host.nodeVersion)) ?? null;
 }
 function isDown({ state }, host) {
     if (host.current === null || host.unknownState !== null)
@@ -53982,18 +53999,18 @@ function isOperatorsUpgrade({ state }) {
     const { maintenance: request, revertsUpgrade } = state.intent;
     if (revertsUpgrade !== undefined)
         return false;
-    return request?.host === null && _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
+    return request?.host === null && _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
 }
-const findFailedNode = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_4__/* .memoize */ .B)((facts) => {
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
+const findFailedNode = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((facts) => {
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return undefined;
     if (record.active !== null)
         return facts.host(record.active.host);
     return record.finished
         .flatMap((name) => facts.host(name) ?? [])
-        .filter((host) => host.current !== null && !host.isTakenOut && !(0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host))
-        .find(({ isInService, node }) => !isInService || !isAmong(node?.version ?? '', record.target));
+        .filter((host) => host.current !== null && !host.isTakenOut && !(0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host))
+        .find((host) => !host.isInService || !isAmong(host.nodeVersion, record.target));
 });
 
 
@@ -54464,6 +54481,19 @@ async function waitFor(check, wait) {
 }
 function realSleep(signal) {
     return (milliseconds) => (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(milliseconds, undefined, { signal }).catch(() => { });
+}
+
+
+/***/ }),
+
+/***/ 41992:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E: () => (/* binding */ anyOf)
+/* harmony export */ });
+function anyOf(...patterns) {
+    return patterns.map((pattern) => (typeof pattern === 'string' ? pattern : pattern.source)).join('|');
 }
 
 

@@ -1073,6 +1073,7 @@ function splitIntoWords(text) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   AD: () => (/* binding */ quoteWords),
+/* harmony export */   _Y: () => (/* binding */ enterDirectory),
 /* harmony export */   hD: () => (/* binding */ quote),
 /* harmony export */   r7: () => (/* binding */ shellWord)
 /* harmony export */ });
@@ -1086,6 +1087,9 @@ function shellWord(word) {
 }
 function quoteWords(...words) {
     return `"${(0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .join */ .fj)(words)}"`;
+}
+function enterDirectory(directory) {
+    return `cd ${shellWord(directory).replace(/^\\~(?=\/|$)/, '~')}`;
 }
 
 

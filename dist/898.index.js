@@ -13,8 +13,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
-// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 16 modules
-var invocation_context = __webpack_require__(84138);
+// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 15 modules
+var invocation_context = __webpack_require__(86146);
 // EXTERNAL MODULE: ./lib/commands/invocation/io.js
 var invocation_io = __webpack_require__(65749);
 // EXTERNAL MODULE: ./lib/commands/merge-prediction/plan-merge.js + 2 modules
@@ -52,9 +52,11 @@ var secret_names = __webpack_require__(76938);
 // EXTERNAL MODULE: ./lib/fleet/discovery/group-names.js
 var group_names = __webpack_require__(35143);
 // EXTERNAL MODULE: ./lib/fleet/fleet.js
-var fleet = __webpack_require__(54248);
+var fleet_fleet = __webpack_require__(54248);
 // EXTERNAL MODULE: ./lib/fleet/diff/lost-hosts.js
 var lost_hosts = __webpack_require__(45212);
+// EXTERNAL MODULE: ./lib/inventory-editor/project.js + 1 modules
+var inventory_editor_project = __webpack_require__(45697);
 // EXTERNAL MODULE: ./lib/messages/manual.js
 var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/text/lists.js
@@ -65,10 +67,11 @@ var lists = __webpack_require__(80314);
 
 
 
+
 async function resolveMove(project, request, history) {
     const { from, to, isLost } = request;
-    const clusterOfFrom = findClusterOf(project, from);
-    const cluster = findClusterOf(project, to);
+    const clusterOfFrom = (0,inventory_editor_project/* clusterOf */.es)(project, from);
+    const cluster = (0,inventory_editor_project/* clusterOf */.es)(project, to);
     if (cluster === undefined)
         throw unknownHostError(project, to, 'agent', clusterOfFrom);
     if (clusterOfFrom !== undefined && clusterOfFrom !== cluster) {
@@ -93,9 +96,6 @@ async function resolveMove(project, request, history) {
         throw new errors/* UserError */.yo(`${from} is the only server, so ${to} has no other server to join. See ${(0,manual/* manualLink */.RV)('docs/recovery.md')}.`);
     const addsLostHost = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
     return { ...request, cluster, isDeclared: isToServer, addsLostHost, first: first?.name ?? to };
-}
-function findClusterOf({ fleet }, host) {
-    return fleet.clusters.find((cluster) => hostIn(cluster, host));
 }
 function chooseFirstServer(cluster, oldServer) {
     const remaining = cluster.hosts.filter(({ name, role }) => role === 'server' && name !== oldServer);
@@ -151,6 +151,9 @@ var role_variables = __webpack_require__(35057);
 
 function listedIn({ groups }, group) {
     return [...(groups.get(group)?.hosts.keys() ?? [])];
+}
+function groupsOf({ groups }, host) {
+    return groups.chainOf(host).map(({ name }) => name);
 }
 function pinnedGroups(inventory, cluster, role) {
     const pin = cluster.groups ?? {};
@@ -215,9 +218,6 @@ function groupOfFile(path) {
 function groupWarnings(draft, move) {
     return move.isDeclared ? [] : [...uneditedRoleGroups(draft, move), ...otherAgentGroups(draft, move)];
 }
-function groupsOf({ groups }, host) {
-    return groups.chainOf(host).map(({ name }) => name);
-}
 function uneditedRoleGroups({ before, after }, { from, to, cluster }) {
     const looksLikeRoleGroup = (group, role) => {
         const members = before.inventory.groups.namesOf(group);
@@ -230,7 +230,7 @@ function uneditedRoleGroups({ before, after }, { from, to, cluster }) {
     };
     const stillListed = (host, oldRole, newRole) => groupsOf(before.inventory, host)
         .filter((group) => groupsOf(after.inventory, host).includes(group) && looksLikeRoleGroup(group, oldRole))
-        .map((group) => `The group ${group} still has ${host}, which becomes ${(0,fleet/* withArticle */.vJ)(newRole)}. fleet-role takes no role from that group. If your playbook does, edit it too.`);
+        .map((group) => `The group ${group} still has ${host}, which becomes ${(0,fleet_fleet/* withArticle */.vJ)(newRole)}. fleet-role takes no role from that group. If your playbook does, edit it too.`);
     return [...stillListed(from, 'server', 'agent'), ...stillListed(to, 'agent', 'server')];
 }
 function otherAgentGroups({ before, after }, { from, to, cluster }) {
@@ -295,10 +295,10 @@ function requireJoinAddress({ inventory, inputs }, { from, first }) {
 class MissingVaultPassword extends errors/* UserError */.yo {
 }
 function changedIgnoredFiles({ before, after }, host) {
-    const isInGroup = ({ groups }, group) => groups.chainOf(host).some(({ name }) => name === group);
+    const [earlier, later] = [groupsOf(before.inventory, host), groupsOf(after.inventory, host)];
     return before.ignored.filter((file) => {
-        const group = groupOfFile(file);
-        return isInGroup(before.inventory, group) !== isInGroup(after.inventory, group);
+        const group = groupOfFile(file) ?? '';
+        return earlier.includes(group) !== later.includes(group);
     });
 }
 
@@ -391,7 +391,7 @@ function inheritanceWarnings(draft, host) {
     return [...warn('no longer', lost), ...warn('now', gained)];
 }
 function listInheritedOnlyIn(inventory, other, draft, host) {
-    const groupsInOther = new Set(['all', ...other.groups.chainOf(host).map(({ name }) => name)]);
+    const groupsInOther = new Set(['all', ...groupsOf(other, host)]);
     const inherited = [];
     for (const name of inventory.namesOf(host)) {
         if (MACHINE_VARIABLE.test(name) || (0,role_variables/* isRoleVariable */.rd)(name))
@@ -469,16 +469,16 @@ function adviseAdoption({ cluster: { name }, isLost }) {
 
 // EXTERNAL MODULE: ./lib/inventory-editor/draft.js + 3 modules
 var inventory_editor_draft = __webpack_require__(89956);
-// EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
-var discovered_cluster = __webpack_require__(33912);
 // EXTERNAL MODULE: ./lib/fleet/host-aliases.js
 var host_aliases = __webpack_require__(40417);
 // EXTERNAL MODULE: ./lib/fleet/join-urls.js
 var join_urls = __webpack_require__(88721);
 // EXTERNAL MODULE: ./lib/fleet/tools/tools.js
 var tools = __webpack_require__(31747);
-// EXTERNAL MODULE: ./lib/fleet/variable-reader.js
-var variable_reader = __webpack_require__(87052);
+// EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
+var discovered_cluster = __webpack_require__(33912);
+// EXTERNAL MODULE: ./lib/text/patterns.js
+var patterns = __webpack_require__(41992);
 // EXTERNAL MODULE: ./lib/inventory-editor/text/entries.js
 var entries = __webpack_require__(53204);
 // EXTERNAL MODULE: ./lib/inventory-editor/text/lines.js
@@ -486,13 +486,8 @@ var lines = __webpack_require__(22447);
 ;// CONCATENATED MODULE: ./lib/inventory-editor/text/comments.js
 
 
-const COMMENTED_OUT_FORMS = [
-    /[\w.-]*\d[\w.-]*/,
-    /\S+:/,
-    /\w+_\w+: .*/,
-    /\S+\s+\w+=.*/,
-];
-const COMMENTED_OUT = COMMENTED_OUT_FORMS.map(({ source }) => source).join('|');
+
+const COMMENTED_OUT = (0,patterns/* anyOf */.E)(/[\w.-]*\d[\w.-]*/, /\S+:/, /\w+_\w+: .*/, /\S+\s+\w+=.*/);
 const PROSE_COMMENT = new RegExp(String.raw `^\s*[#;](?!\s*(?:${COMMENTED_OUT})\s*$)`);
 function withComment(text, entry, list) {
     if (entry.style === 'flow')
@@ -510,7 +505,7 @@ function findCommentStart(text, start) {
 function reduceToComments(text, entry) {
     if (entry.style === 'flow')
         return (0,entries/* removeEntry */.b4)(text, entry);
-    const comments = (0,entries/* copyOf */.zP)(text, entry).lines.flatMap((line) => findComment(line) ?? []);
+    const comments = (0,entries/* copyOf */.zP)(text, entry).flatMap((line) => findComment(line) ?? []);
     return (0,entries/* removeEntry */.b4)((0,entries/* insertAfter */.WH)(text, entry, comments), entry);
 }
 const THROUGH_QUOTED_STRINGS = /^(?!;)(?:[^#"']*(?:"[^"]*"|'[^']*'))+/;
@@ -543,7 +538,8 @@ function copyOldEntries(draft, relocations) {
             editEntry(draft, group, host, (text, entry) => (0,host_ranges/* splitRange */._)(text, entry, host));
             editEntry(draft, group, host, (text, entry, groupEntries) => {
                 const commented = withComment(text, entry, groupEntries);
-                oldEntries.push({ host, group, copy: (0,entries/* copyOf */.zP)(text, commented), commentLength: entry.start - commented.start });
+                const commentLength = entry.start - commented.start;
+                oldEntries.push({ host, group, style: entry.style, lines: (0,entries/* copyOf */.zP)(text, commented), commentLength });
                 return text;
             });
         }
@@ -555,11 +551,11 @@ function insertNewEntries(draft, relocations, oldEntries) {
     for (const { host, joins } of relocations) {
         for (const { group, after } of joins) {
             editEntry(draft, group, after, (text, neighbour) => {
-                const old = oldEntries.find((each) => each.host === host && each.copy.style === neighbour.style && !reused.has(each));
+                const old = oldEntries.find((each) => each.host === host && each.style === neighbour.style && !reused.has(each));
                 if (old === undefined)
-                    return (0,entries/* insertAfter */.WH)(text, neighbour, (0,entries/* bareEntry */.T_)(text, neighbour, host).lines);
+                    return (0,entries/* insertAfter */.WH)(text, neighbour, [(0,entries/* bareEntry */.T_)(text, neighbour, host)]);
                 reused.add(old);
-                return (0,entries/* insertAfter */.WH)(text, neighbour, old.copy.lines);
+                return (0,entries/* insertAfter */.WH)(text, neighbour, old.lines);
             });
         }
     }
@@ -663,14 +659,14 @@ async function clearFlagOfNewServer(draft, name, newServer, joiningServer) {
         await draft.set(newServer, name, valueOfJoiningServer);
 }
 function isTrue(inventory, host, name) {
-    return new variable_reader/* VariableReader */.Wd(inventory, host, discovered_cluster/* NO_LOCATION */.Yj).boolean(name, false);
+    return (0,role_variables/* readerOf */.TC)(inventory, host).boolean(name, false);
 }
 function ownValueOf(inventory, host, name) {
     return inventory.valuesOf(host, name).find(inventory_inventory/* isOwn */.N)?.written;
 }
 async function keepSurvivorFirst(draft, { to, first, cluster }) {
     const survivor = hostIn(cluster, first);
-    if (first === to || survivor === undefined || draft.clusterOf(to)?.bootstrap !== to)
+    if (first === to || survivor === undefined || (0,inventory_editor_project/* clusterOf */.es)(draft.after, to)?.bootstrap !== to)
         return;
     if ((0,tools/* toolOf */.wS)(survivor).bootstrapVariable !== null)
         return draft.set(first, BOOTSTRAP, true);
@@ -717,7 +713,7 @@ async function repointEndpoint(draft, move) {
     }
 }
 function findMatchingAddress(draft, { from, first, cluster }, address) {
-    const [oldServer, survivor] = [hostIn(cluster, from), hostIn(draft.clusterOf(first), first)];
+    const [oldServer, survivor] = [hostIn(cluster, from), hostIn((0,inventory_editor_project/* clusterOf */.es)(draft.after, first), first)];
     const [variable] = Object.entries(oldServer?.otherAddresses ?? {}).find(([, each]) => each === address) ?? [];
     if (variable === undefined || oldServer?.address === address)
         return survivor?.address ?? first;
@@ -846,9 +842,10 @@ var changed_variables = __webpack_require__(83022);
 
 
 
+
 function unwantedEffects(draft, move, moved) {
     const { from, to, first, addsLostHost, isDeclared } = move;
-    const cluster = draft.clusterOf(to);
+    const cluster = (0,inventory_editor_project/* clusterOf */.es)(draft.after, to);
     const isRejection = ({ code }) => code === 'collection-rejects';
     const wasRejected = move.cluster.warnings.some(isRejection);
     const newRejections = wasRejected ? [] : (cluster?.warnings.filter(isRejection) ?? []);
@@ -882,14 +879,14 @@ function hostEffects({ before, after }, { from, to }) {
         else if (host === undefined)
             effects.push(`${name} would leave the cluster.`);
         else if (host.role !== expectedRole(old))
-            effects.push(`${name} would be ${(0,fleet/* withArticle */.vJ)(host.role)}.`);
+            effects.push(`${name} would be ${(0,fleet_fleet/* withArticle */.vJ)(host.role)}.`);
         else if (!(0,compare_clusters/* hasSameAccess */.f)(old, host) || old.nodeName !== host.nodeName)
             effects.push(`The connection settings or the node name of ${name} would change.`);
     }
     return effects;
 }
-function hostsOf({ clusters }) {
-    return new Map(clusters.flatMap(({ hosts }) => hosts.map((host) => [host.name, host])));
+function hostsOf(fleet) {
+    return new Map((0,fleet_fleet/* allHosts */.FD)(fleet).map((host) => [host.name, host]));
 }
 function variableEffects({ before, after }, { from, to, first }, moved) {
     const edited = [variables/* LOST_HOSTS */.jA, ...variables/* ENDPOINT_VARIABLES */.ci];
@@ -983,7 +980,8 @@ var unpublished = __webpack_require__(57673);
 
 
 
-async function planCommit({ before, edits }, move) {
+
+async function reviewCommit({ before, edits }, move) {
     const { checkout } = before;
     const written = edits.map(({ path }) => path);
     const editedEarlier = findUncommittedInventoryFiles(before, move, written);
@@ -1000,7 +998,7 @@ async function planCommit({ before, edits }, move) {
 }
 async function nextCommands(draft, move, fleetBranch, applyCommand) {
     const { checkout } = draft.before;
-    const { files, editedEarlier, mergeEffect, pushes, isRefused, review } = await planCommit(draft, move);
+    const { files, editedEarlier, mergeEffect, pushes, isRefused, review } = await reviewCommit(draft, move);
     const written = draft.edits.map(({ path }) => path);
     const notes = [...display_text(...describeEdit(move, written, editedEarlier)), ...review];
     if (isRefused) {
@@ -1010,20 +1008,20 @@ async function nextCommands(draft, move, fleetBranch, applyCommand) {
     const commit = commitCommands(checkout, files, commitSubject(move, editedEarlier));
     if (mergeEffect !== null) {
         const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
-        const blocks = [...notes, commandBlock('Open a pull request, and merge it:', lines)];
+        const blocks = [...notes, (0,block/* commandBlock */.L)('Open a pull request, and merge it:', lines)];
         if (mergeEffect === 'applies')
             return blocks;
         const toBase = checkout.gitCommand('switch', fleetBranch ?? checkout.defaultBranch() ?? '-');
         return [
             ...blocks,
-            commandBlock('After the merge, pull and apply:', [toBase, checkout.gitCommand('pull'), applyCommand]),
+            (0,block/* commandBlock */.L)('After the merge, pull and apply:', [toBase, checkout.gitCommand('pull'), applyCommand]),
         ];
     }
     const lines = [...commit];
     if (pushes)
         lines.push(checkout.gitCommand('push'));
     lines.push(applyCommand);
-    return [...notes, commandBlock('Commit and apply:', lines)];
+    return [...notes, (0,block/* commandBlock */.L)('Commit and apply:', lines)];
 }
 function adoptionCommands({ before, edits }, move, init) {
     const { checkout } = before;
@@ -1033,9 +1031,9 @@ function adoptionCommands({ before, edits }, move, init) {
     const afterwards = display_text(`${move.isLost ? 'Before you merge or apply' : 'After the adoption'}, run this move again.`);
     const uncommitted = checkout.uncommitted();
     if (written.some((path) => uncommitted.has(path)))
-        return [...notes, commandBlock('Undo the edit by hand, and run init:', [initCommand]), ...afterwards];
+        return [...notes, (0,block/* commandBlock */.L)('Undo the edit by hand, and run init:', [initCommand]), ...afterwards];
     const stash = checkout.gitCommand('stash', 'push', '--include-untracked', '--', ...asArguments(checkout, written));
-    return [...notes, commandBlock('Set the edit aside, and run init:', [stash, initCommand]), ...afterwards];
+    return [...notes, (0,block/* commandBlock */.L)('Set the edit aside, and run init:', [stash, initCommand]), ...afterwards];
 }
 function findUncommittedInventoryFiles({ checkout, source }, { cluster }, written) {
     const variablesFiles = cluster.hosts.flatMap(({ sources }) => [...sources.values()].map(({ file }) => file));
@@ -1059,7 +1057,7 @@ function commitSubject({ from, to, isLost, isDeclared }, editedEarlier) {
 }
 function asArguments(checkout, paths) {
     const fromCurrentDirectory = (path) => checkout.containsWorkingDirectory ? (0,external_node_path_.relative)('.', (0,external_node_path_.resolve)(checkout.root, path)) : path;
-    return [...new Set(paths)].map(fromCurrentDirectory);
+    return paths.map(fromCurrentDirectory);
 }
 function commitCommands(checkout, paths, subject) {
     const files = asArguments(checkout, paths);
@@ -1084,15 +1082,13 @@ function pullRequestCommands({ checkout, files }, { from, to }, fleetBranch, com
     lines.push(checkout.containsWorkingDirectory ? create : `(${(0,shlex/* join */.fj)(['cd', checkout.root])} && ${create})`);
     return lines;
 }
-function commandBlock(title, lines) {
-    return { kind: 'preformatted', isCommand: true, title, lines };
-}
 
 // EXTERNAL MODULE: ./lib/inventory-editor/search.js
 var inventory_editor_search = __webpack_require__(86680);
 // EXTERNAL MODULE: ./lib/text/sentences.js
 var sentences = __webpack_require__(69549);
 ;// CONCATENATED MODULE: ./lib/move/references.js
+
 
 
 
@@ -1107,10 +1103,8 @@ function referenceBlocks(draft, { from, cluster }, reported) {
     const host = hostIn(cluster, from);
     const otherHosts = cluster.hosts.filter((each) => each !== host);
     const aliases = host === undefined ? [from.toLowerCase()] : (0,host_aliases/* listHostAliases */.XV)(host, otherHosts);
-    const depthOf = (path) => path.split('/').length;
     const found = (0,inventory_editor_search/* trackedFilesWith */.s)(checkout, aliases)
         .filter((path) => !source.files.includes(path) && !reported.includes(path) && !isInHostVarsOf(from, path))
-        .toSorted((a, b) => depthOf(a) - depthOf(b))
         .flatMap((path) => describeMentions(draft, path, aliases) ?? []);
     if (found.length === 0)
         return [];
@@ -1121,7 +1115,7 @@ function referenceBlocks(draft, { from, cluster }, reported) {
         return [list];
     const search = checkout.gitCommand('grep', '-inwF', ...aliases.flatMap((alias) => ['-e', alias]), '--', ':/');
     const more = `The list omits ${(0,sentences/* count */.U9)(found.length - MAX_FILES, 'more file')}. To see every line, run:`;
-    return [list, { kind: 'preformatted', isCommand: true, title: more, lines: [search] }];
+    return [list, (0,block/* commandBlock */.L)(more, [search])];
 }
 function isInHostVarsOf(host, path) {
     const withoutEnding = path.replace(/(?:\.sops)?\.(?:ya?ml|json)$/, '');
@@ -1179,7 +1173,7 @@ async function runMove(options, frontEnd, given, logger) {
         if (!(error instanceof MissingVaultPassword))
             throw error;
         const command = (0,shlex/* join */.fj)(['fleet-role', 'move', request.from, request.to, '-J']);
-        (0,print/* show */.WU)([...display_text(error.message), (0,block/* retryBlock */.c0)('To enter the Vault password,', command, given.retry)]);
+        (0,print/* show */.W)([...display_text(error.message), (0,block/* retryBlock */.c0)('To enter the Vault password,', command, given.retry)]);
         return 1;
     }
 }
@@ -1217,7 +1211,7 @@ async function editInventory(session, request) {
     ];
     if (/^true$/i.test(frontEnd.readInput('dry-run'))) {
         const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move)];
-        const { review } = await planCommit(draft, move);
+        const { review } = await reviewCommit(draft, move);
         showMasked(preview, review, display_text('This was a dry run. Nothing was written.', ...prerequisite));
         return 0;
     }
@@ -1227,7 +1221,7 @@ async function editInventory(session, request) {
         : adoptionCommands(draft, move, commandLine('init'));
     checkout.write(draft.edits);
     showMasked(preview);
-    (0,print/* show */.WU)(commands);
+    (0,print/* show */.W)(commands);
     return 0;
 }
 function rejectUnsupportedOptions(options) {
@@ -1243,7 +1237,7 @@ function readSettingsForOfflinePlan({ readInput }) {
 }
 function createMaskedOutput({ io }, draft) {
     const confidential = new secrets_confidential/* Confidential */.F((0,invocation_io/* audienceOf */.O)(io)).add(draft.before).add(draft.after);
-    return (...parts) => (0,print/* show */.WU)((0,legend/* withLegend */.m)(confidential.hide(parts.flat()), confidential.legend));
+    return (...parts) => (0,print/* show */.W)((0,legend/* withLegend */.m)(confidential.hide(parts.flat()), confidential.legend));
 }
 async function planDraft({ settings, io, repository }, draft) {
     const run = (0,events/* localRun */.p)({ ...settings, baseRef: settings.baseRef ?? 'HEAD' });
@@ -1268,6 +1262,7 @@ function listFilesNamingFormerServer({ plan }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   TC: () => (/* binding */ readerOf),
 /* harmony export */   au: () => (/* binding */ setRoleVariables),
 /* harmony export */   fK: () => (/* binding */ ROLE_VARIABLES),
 /* harmony export */   rd: () => (/* binding */ isRoleVariable)

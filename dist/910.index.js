@@ -11,8 +11,6 @@ __webpack_require__.d(__webpack_exports__, {
   runInit: () => (/* binding */ runInit)
 });
 
-// EXTERNAL MODULE: external "node:path"
-var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/commands/invocation/io.js
 var invocation_io = __webpack_require__(65749);
 // EXTERNAL MODULE: ./lib/commands/progress/progress.js + 1 modules
@@ -33,6 +31,8 @@ var inventory_editor_workspace = __webpack_require__(2743);
 var secrets_confidential = __webpack_require__(7361);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/report/formats/code-reference.js
 var code_reference = __webpack_require__(81624);
 // EXTERNAL MODULE: ./lib/settings/settings.js + 1 modules
@@ -51,6 +51,8 @@ var external_node_child_process_ = __webpack_require__(31421);
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: external "node:os"
 var external_node_os_ = __webpack_require__(48161);
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: external "node:util"
 var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./node_modules/p-limit/index.js + 1 modules
@@ -82,14 +84,16 @@ var ssh_settings = __webpack_require__(69107);
 
 
 
-function withInventoryConfig(io, inventory, sshUser) {
+function withSshDefaults(session, { checkout, source }) {
+    const { io, settings } = session;
     if (io.workstation === undefined)
-        return io;
-    const config = (0,ansible_config/* readAnsibleConfig */.F)([process.cwd(), inventory], io.logger);
-    const readInput = (name) => (name === 'ssh-user' ? (sshUser ?? '') : '');
-    const workstation = (0,ssh_settings/* readSshSettings */.u)(readInput, config).workstation ?? io.workstation;
-    const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = workstation;
-    return { ...io, workstation: { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile } };
+        return session;
+    const config = (0,ansible_config/* readAnsibleConfig */.F)([process.cwd(), (0,external_node_path_.join)(checkout.root, source.path)], io.logger);
+    const readInput = (name) => (name === 'ssh-user' ? (settings.sshUser ?? '') : '');
+    const found = (0,ssh_settings/* readSshSettings */.u)(readInput, config).workstation ?? io.workstation;
+    const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = found;
+    const workstation = { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile };
+    return { ...session, io: { ...io, workstation } };
 }
 async function planAccess(fleet, io, chosenUser) {
     const hosts = (0,fleet_fleet/* allHosts */.FD)(fleet);
@@ -104,9 +108,8 @@ async function planAccess(fleet, io, chosenUser) {
         ...sshHosts.flatMap((host) => listJumpLogins(host, sshUser)),
         ...sshHosts.map((host) => loginOf(host, sshUser, lost.includes(host.name))),
     ];
-    const logins = [
-        ...new Map(all.map((each) => [`${each.user} ${each.host} ${each.port} ${each.jumps}`, each])).values(),
-    ];
+    const accountOf = ({ connection: { user, host, port }, jumps }) => `${user} ${host} ${port} ${jumps}`;
+    const logins = [...new Map(all.map((each) => [accountOf(each), each])).values()];
     const warnings = [
         ...warnOfLocalSettings(sshHosts, localSetting),
         ...warnOfLocalConnections(hosts),
@@ -115,10 +118,12 @@ async function planAccess(fleet, io, chosenUser) {
     ];
     return { logins, sshUser, warnings };
 }
+function directConnections(logins) {
+    return logins.flatMap(({ jumps, connection }) => (jumps.length === 0 ? connection : []));
+}
 function loginOf(target, sshUser, isLost = false) {
     const connection = { ...target.connection, user: target.connection.user ?? sshUser };
-    const { host, port, user } = connection;
-    return { name: target.name, host, port, user, jumps: jumpsOf(target), isLost, connection };
+    return { name: target.name, jumps: jumpsOf(target), isLost, connection };
 }
 function listJumpLogins(host, sshUser) {
     return jumpsOf(host).map((hop, index, hops) => loginOf(parseHop(hop, hops.slice(0, index)), sshUser));
@@ -144,7 +149,7 @@ function warnOfLocalConnections(hosts) {
     return [`In a workflow, ansible_connection: local means the runner itself. Use SSH for ${(0,lists/* formatList */.ki)(names)}.`];
 }
 function warnOfMissingUsers(logins) {
-    const hosts = new Set(logins.filter(({ user }) => user === null).map(({ host }) => host));
+    const hosts = new Set(logins.flatMap(({ connection: { user, host } }) => (user === null ? host : [])));
     return [...hosts].map((host) => `The jump host ${host} has no user. Write it as USER@${host} in the inventory.`);
 }
 function connectionProblems(hosts) {
@@ -212,7 +217,7 @@ function declarableAddress({ fleet, checkout, inventory, ignored }) {
 }
 async function offerEndpoint({ variable, address, endpoint }, joinUrls, questions) {
     const decline = (reason) => {
-        (0,print/* say */.cv)(`${reason}To keep plans from warning about ${variable}, set ${ENDPOINT}: "" for the group all.`);
+        (0,print/* say */.c)(`${reason}To keep plans from warning about ${variable}, set ${ENDPOINT}: "" for the group all.`);
         return null;
     };
     if (joinUrls !== null && !joinUrls.some((url) => (0,join_urls/* parseJoinUrl */.lg)(url)?.host === address))
@@ -224,14 +229,14 @@ async function offerEndpoint({ variable, address, endpoint }, joinUrls, question
     }
     if (isObserved)
         return endpoint;
-    (0,print/* say */.cv)(`It is unknown whether the nodes join through ${address} (${variable}), so ${ENDPOINT} stays unset, and plans will warn about that. To find out, run init again with --observe.`);
+    (0,print/* say */.c)(`It is unknown whether the nodes join through ${address} (${variable}), so ${ENDPOINT} stays unset, and plans will warn about that. To find out, run init again with --observe.`);
     return null;
 }
 
 // EXTERNAL MODULE: ./lib/commands/invocation/confidential-output.js
 var confidential_output = __webpack_require__(1);
-// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 16 modules
-var invocation_context = __webpack_require__(84138);
+// EXTERNAL MODULE: ./lib/commands/invocation/context.js + 15 modules
+var invocation_context = __webpack_require__(86146);
 // EXTERNAL MODULE: ./lib/commands/status.js
 var commands_status = __webpack_require__(16558);
 // EXTERNAL MODULE: ./lib/fleet/read-fleet.js
@@ -240,14 +245,10 @@ var read_fleet = __webpack_require__(72287);
 var fleet_variables = __webpack_require__(89441);
 // EXTERNAL MODULE: ./lib/github/events.js
 var events = __webpack_require__(76322);
-// EXTERNAL MODULE: ./lib/github/logger.js
-var logger = __webpack_require__(16067);
 // EXTERNAL MODULE: ./lib/inventory-editor/ignored-files.js
 var ignored_files = __webpack_require__(86986);
 // EXTERNAL MODULE: ./lib/report/document.js + 2 modules
 var report_document = __webpack_require__(4173);
-// EXTERNAL MODULE: ./lib/report/formats/terminal.js + 1 modules
-var terminal = __webpack_require__(40254);
 // EXTERNAL MODULE: ./lib/report/sections/topology.js
 var topology = __webpack_require__(5690);
 ;// CONCATENATED MODULE: ./lib/init/interrupt.js
@@ -286,18 +287,16 @@ async function cancelOnInterrupt(work) {
 
 
 
-
-
 async function offerComparison(session, project, pendingEdit, offeredAddress) {
     if (!(await wantsComparison(session))) {
-        (0,print/* say */.cv)('The hosts were not contacted. To check them, add --observe.');
+        (0,print/* say */.c)('The hosts were not contacted. To check them, add --observe.');
         await warnAboutEditedRoles(session, project);
         return null;
     }
     const settings = { ...session.settings, inventory: project.inputs.inventory };
     let { repository } = session;
     if (pendingEdit !== null)
-        repository = (0,inventory_editor_workspace/* withWorkTree */.yU)(repository, (0,ignored_files/* withFile */.D4)(project.files, pendingEdit.path, pendingEdit.after));
+        repository = (0,inventory_editor_workspace/* withWorkTree */.yU)(repository, (0,ignored_files/* withEdits */.QU)(project.files, [pendingEdit]));
     return cancelOnInterrupt(async (signal) => {
         const context = await (0,invocation_context/* createContext */.q6)(settings, (0,events/* localRun */.p)(settings), { ...session.io, signal }, repository);
         return compareWithCluster(context, session.progress, offeredAddress);
@@ -311,7 +310,7 @@ async function warnAboutEditedRoles({ repository }, project) {
     const edited = (0,fleet_fleet/* allHosts */.FD)(project.fleet).filter(({ name, role }) => (committed.get(name) ?? role) !== role);
     if (edited.length === 0)
         return;
-    (0,print/* say */.cv)(`Warning: an uncommitted edit changes the role of ${(0,lists/* listOf */.c3)(edited)}. An adoption needs the roles that run now, so undo a planned move before you commit.`);
+    (0,print/* say */.c)(`Warning: an uncommitted edit changes the role of ${(0,lists/* listOf */.c3)(edited)}. An adoption needs the roles that run now, so undo a planned move before you commit.`);
 }
 async function wantsComparison({ options, settings, questions }) {
     if ('observe' in options)
@@ -325,7 +324,7 @@ async function compareWithCluster(context, progress, offeredAddress) {
     const assessments = [];
     const report = await (0,confidential_output/* withConfidentialOutput */.G)({ ...context, io }, (hiding) => (0,commands_status/* status */.h)(hiding, (each) => assessments.push(each)));
     if (report.status?.healthy !== true) {
-        (0,print/* print */.yy)((0,terminal/* toTerminal */.y)((0,code_reference/* withCodeReference */.T)((0,report_document/* buildDocument */.a7)(report)), (0,logger/* terminalOptions */.Z8)()));
+        (0,print/* show */.W)((0,code_reference/* withCodeReference */.T)((0,report_document/* buildDocument */.a7)(report)));
         throw new errors/* UserError */.yo('The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.');
     }
     const lines = ['SSH and any required sudo work, and every host has its declared role.'];
@@ -345,7 +344,7 @@ async function compareWithCluster(context, progress, offeredAddress) {
     }
     if (context.io.signal.aborted)
         throw new errors/* UserError */.yo('Cancelled. Nothing was written.');
-    (0,print/* show */.WU)([{ kind: 'text', lines: context.fleets.confidential.hide(lines) }]);
+    (0,print/* say */.c)(...context.fleets.confidential.hide(lines));
     return joinUrls;
 }
 function findUndeclaredUrls(cluster, urls, offeredAddress) {
@@ -364,7 +363,8 @@ var group_findings = __webpack_require__(69120);
 
 
 
-function discoveryBlocks(project, offersEndpoint = false, others = []) {
+
+function discoveryBlocks(project, offersEndpoint, others) {
     const paragraphs = [
         describeInventory(project, others),
         ...project.fleet.clusters.map((cluster) => describeCluster(cluster, offersEndpoint)),
@@ -372,7 +372,7 @@ function discoveryBlocks(project, offersEndpoint = false, others = []) {
     return paragraphs.map((lines) => ({ kind: 'text', lines }));
 }
 function describeInventory({ fleet, inventory, source, inputs, ignored }, others) {
-    const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+    const nodes = new Set((0,fleet_fleet/* allHosts */.FD)(fleet).map(({ name }) => name));
     const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
     const lines = [`Inventory: ${listAll(source.files)}`, `Ignored hosts: ${listAll(otherHosts)}`];
     if (others.length > 0)
@@ -414,8 +414,6 @@ function listAll(names) {
     return names.join(', ') || 'none';
 }
 
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
 var discovered_cluster = __webpack_require__(33912);
 // EXTERNAL MODULE: ./lib/fleet/discovery/doubts.js
@@ -525,14 +523,14 @@ async function hostsToLeaveOut(project, questions) {
     const isManaged = fleet.clusters.some(({ isEnabled, hosts }) => isEnabled && hosts.some(({ name }) => doubted.includes(name)));
     if (isManaged && questions === null)
         throw new errors/* UserError */.yo(`It is unclear whether ${names} should stay in the cluster, because no agent group lists ${it}. List each k3s node in an agent group and move other machines out of the cluster's group. To be asked instead, run init on a terminal without --yes. Nothing was written.`);
-    (0,print/* say */.cv)(`fleet_role_clusters leaves out ${names}, because no agent group lists ${it}. To manage a host that runs k3s, list it in an agent group.`);
+    (0,print/* say */.c)(`fleet_role_clusters leaves out ${names}, because no agent group lists ${it}. To manage a host that runs k3s, list it in an agent group.`);
     return doubted;
 }
 
 // EXTERNAL MODULE: ./lib/fleet/inventory-search/not-found.js
 var not_found = __webpack_require__(21442);
-// EXTERNAL MODULE: ./lib/fleet/inventory-search/search.js + 2 modules
-var inventory_search_search = __webpack_require__(51263);
+// EXTERNAL MODULE: ./lib/fleet/inventory-search/search.js
+var inventory_search_search = __webpack_require__(52052);
 // EXTERNAL MODULE: ./lib/fleet/topology/connection.js
 var topology_connection = __webpack_require__(16010);
 // EXTERNAL MODULE: ./lib/inventory/paths.js
@@ -576,7 +574,7 @@ async function selectionBlocks(project, others, edits) {
     const { files, inputs, fleet, source } = project;
     if (inputs.inventory === null)
         return [];
-    const edited = edits.reduce((all, { path, after }) => (0,ignored_files/* withFile */.D4)(all, path, after), files);
+    const edited = (0,ignored_files/* withEdits */.QU)(files, edits);
     const later = await (0,read_fleet/* readFleet */.p)(edited, { ...(0,inventory_editor_project/* withoutGroupOptions */.o9)(inputs), inventory: null }, null);
     const selected = later.fleet.inventory === null ? null : (0,inventory_paths/* inventoryAt */.oW)(edited.entries, later.fleet.inventory);
     const isSelected = selected?.files.join() === source.files.join();
@@ -625,26 +623,10 @@ function parseLabels(option, text) {
 
 // EXTERNAL MODULE: ./lib/inventory/search-rounds.js
 var search_rounds = __webpack_require__(71170);
-;// CONCATENATED MODULE: ./lib/init/workflow/workflow-names.js
-function namesFor(inventory) {
-    const stem = inventory?.replace(/\.(?:ini|ya?ml|json)$/, '');
-    const tail = stem === undefined ? '' : `-${stem.replace(/[^a-z\d]/gi, '-').toLowerCase()}`;
-    const name = `fleet-role${tail}`;
-    const file = `.github/workflows/${name}`;
-    return {
-        name,
-        path: `${file}.yml`,
-        nightlyPath: `${file}.nightly.yml`,
-        suffix: tail.replaceAll('-', '_').toUpperCase(),
-    };
-}
-const DEFAULT_NAMES = namesFor(null);
-
 ;// CONCATENATED MODULE: ./lib/init/workflow/trigger-paths.js
 
 
-
-function triggerPaths(project, workflow = DEFAULT_NAMES.path) {
+function triggerPaths(project, workflow) {
     const { files, directories } = listInventoryPaths(project);
     const directoryPatterns = [...directories, ...listVariablesDirectories(project)].map((path) => (0,inventory_paths/* joinPath */.uJ)(escapePattern(path), '**'));
     return [...new Set([...files.map(escapePattern), ...directoryPatterns, workflow])];
@@ -676,6 +658,20 @@ function listAncestors(folder) {
 function escapePattern(text) {
     return text.replace(/[*?+[\\]|^!/g, '\\$&');
 }
+
+// EXTERNAL MODULE: ./lib/github/workflow-access.js
+var workflow_access = __webpack_require__(50381);
+;// CONCATENATED MODULE: ./lib/init/workflow/workflow-names.js
+
+function namesFor(inventory) {
+    const stem = inventory?.replace(/\.(?:ini|ya?ml|json)$/, '');
+    const tail = stem === undefined ? '' : `-${stem.replace(/[^a-z\d]/gi, '-').toLowerCase()}`;
+    const name = `fleet-role${tail}`;
+    const file = `.github/workflows/${name}`;
+    const suffix = tail.replaceAll('-', '_').toUpperCase();
+    return { name, path: `${file}.yml`, nightlyPath: `${file}.nightly.yml`, suffix, keys: (0,workflow_access/* keyNames */.m)(suffix) };
+}
+const DEFAULT_NAMES = namesFor(null);
 
 ;// CONCATENATED MODULE: ./lib/init/workflow/render-workflow.js
 
@@ -1144,6 +1140,7 @@ var collection_headscale = __webpack_require__(30259);
 
 
 
+
 function stepBlocks(steps) {
     return steps.map(([title, ...lines]) => ({ kind: 'preformatted', title, lines }));
 }
@@ -1154,7 +1151,7 @@ function directorySteps({ checkout: { root } }) {
     return root === process.cwd() ? [] : [['Go to the repository:', `cd ${(0,shlex/* quote */.hD)(root)}`]];
 }
 function listsToExtend({ fleet }) {
-    return (0,collection_override/* overrideEdits */.W3)(fleet.clusters.flatMap(({ hosts }) => hosts)).filter(({ kind }) => kind === 'extend');
+    return (0,collection_override/* overrideEdits */.W3)((0,fleet_fleet/* allHosts */.FD)(fleet)).filter(({ kind }) => kind === 'extend');
 }
 function composeFileSteps(project) {
     return listsToExtend(project).map(({ location, instruction, line = '' }) => [
@@ -1193,58 +1190,6 @@ function restartCaveats(clusters) {
 
 // EXTERNAL MODULE: ./lib/workstation/options.js
 var workstation_options = __webpack_require__(62989);
-// EXTERNAL MODULE: ./lib/inventory/variables-files.js
-var variables_files = __webpack_require__(59531);
-;// CONCATENATED MODULE: ./lib/init/pull-request/commit.js
-
-
-
-
-
-
-
-
-
-
-const COMMIT_SUBJECT = 'ci: set up fleet-role';
-function planCommit(project, paths, workflow, edits) {
-    const { checkout, source, files, inputs, inventory } = project;
-    const changed = checkout.uncommitted();
-    const composeLists = (0,fleet_fleet/* allHosts */.FD)(project.fleet).flatMap(({ name }) => inventory.valuesOf(name, collection_override/* COMPOSE_FILES */.Zz)[0]?.file ?? []);
-    const changedAlready = [...paths, ...source.files, ...composeLists].filter((path) => changed.has(path));
-    const changedByUserNext = listsToExtend(project).flatMap(({ location }) => location.file ?? []);
-    const toCommit = [...new Set([...edits.map(({ path }) => path), ...changedAlready, ...changedByUserNext])];
-    const playbookDir = inputs.playbookDir == null ? null : (0,inventory_paths/* normalizePath */.Fd)(inputs.playbookDir);
-    const otherFiles = (0,variables_files/* withoutIgnoredFiles */.Ym)((0,variables_files/* filesToRead */.lG)(files.entries, [source], playbookDir), inventory.groups).filter((path) => changed.has(path) && !toCommit.includes(path));
-    const checks = [];
-    if (otherFiles.length > 0) {
-        checks.push([
-            `${workflow === null ? 'An apply' : 'The workflow'} reads only committed variables. Check ${otherFiles.join(', ')} for unencrypted secrets, and commit what the cluster needs.`,
-        ]);
-    }
-    for (const warning of (0,unpublished/* plainSecretWarnings */.ST)(checkout, otherFiles))
-        checks.push([warning]);
-    const generated = workflow === null ? [] : [renderWorkflow(workflow.spec, workflow.names), renderNightly(workflow.names)];
-    const own = [COMMIT_SUBJECT, ...generated, ...renderInitVariables(project)];
-    const edited = toCommit.filter((path) => !(workflow?.isGenerated && path === workflow.names.path));
-    const changes = [...(workflow === null ? [] : (0,unpublished/* listUnpushed */.lR)(checkout)), ...(0,unpublished/* listUncommitted */.CC)(checkout, edited)];
-    const { refusal, diff } = (0,unpublished/* reviewChanges */.o2)(checkout, changes, (0,unpublished/* linesOf */.Dx)(...own));
-    if (workflow !== null && diff.length > 0)
-        checks.push([
-            'The pull request also publishes these lines, which init did not write. Check them for secrets:',
-            ...diff,
-        ]);
-    const reviewed = (0,unpublished/* linesOf */.Dx)(...own, ...[...changes, ...edits].map(({ after }) => after));
-    const commands = [
-        (0,shlex/* join */.fj)(['git', 'add', '--', ...toCommit]),
-        (0,shlex/* join */.fj)(['git', 'commit', '-m', COMMIT_SUBJECT, '--', ...toCommit]),
-    ];
-    return { files: toCommit, refusal, checks, reviewed, commands: toCommit.length === 0 ? [] : commands };
-}
-function refusalSteps(refusal) {
-    return [[`${refusal} Then run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init')}" again.`]];
-}
-
 ;// CONCATENATED MODULE: ./lib/init/next-steps/terminal-steps.js
 
 
@@ -1253,10 +1198,7 @@ function refusalSteps(refusal) {
 
 
 
-
-function terminalSteps(project, { refusal, checks, commands }, options) {
-    if (refusal !== null)
-        return refusalSteps(refusal);
+function terminalSteps(project, { checks, commands }, options) {
     const switches = describeSwitches(project);
     const leftOff = clustersLeftOff(project);
     const steps = [...directorySteps(project), ...composeFileSteps(project), ...checks];
@@ -1296,11 +1238,16 @@ function applyCommand({ inputs, checkout }, options) {
 
 // EXTERNAL MODULE: ./lib/messages/manual.js
 var manual = __webpack_require__(16812);
+// EXTERNAL MODULE: ./lib/fleet/inventory-search/candidates.js + 1 modules
+var candidates = __webpack_require__(22216);
 // EXTERNAL MODULE: ./lib/inventory/value.js
 var value = __webpack_require__(17969);
+// EXTERNAL MODULE: ./lib/inventory/variables-files.js
+var variables_files = __webpack_require__(59531);
 // EXTERNAL MODULE: ./lib/inventory/yaml.js + 1 modules
 var yaml = __webpack_require__(5364);
 ;// CONCATENATED MODULE: ./lib/init/next-steps/version-search.js
+
 
 
 
@@ -1351,15 +1298,12 @@ function readFilesWith({ checkout, files }, words) {
         !HIDDEN_OR_INSTALLED.test(path) &&
         !(0,inventory_paths/* isExample */.tG)(path) &&
         (files.entries.get(path)?.size ?? Infinity) <= MAX_FILE_BYTES;
-    const paths = (0,search/* trackedFilesWith */.s)(checkout, words)
-        .filter(isWanted)
-        .toSorted((a, b) => a.split('/').length - b.split('/').length);
+    const paths = (0,search/* trackedFilesWith */.s)(checkout, words).filter(isWanted);
     return new Map(paths.slice(0, MAX_FILES).map((path) => [path, checkout.read(path) ?? '']));
 }
 function classifyVariablesFiles(project, nodeNames) {
     const { files, source, inputs } = project;
-    const playbookDir = inputs.playbookDir == null ? null : (0,inventory_paths/* normalizePath */.Fd)(inputs.playbookDir);
-    const read = new Set((0,variables_files/* filesToRead */.lG)(files.entries, [source], playbookDir));
+    const read = new Set((0,variables_files/* filesToRead */.lG)(files.entries, [source], (0,candidates/* playbookDirOf */.GK)(inputs)));
     const byTarget = (0,variables_files/* variablesFiles */.f3)(files.entries.keys());
     const targets = [...nodeNames].flatMap((name) => [`group_vars/${name}`, `host_vars/${name}`]);
     const unread = (0,variables_files/* otherVariablesFolders */.XO)(files.entries, source).flatMap((folder) => targets.flatMap((target) => byTarget.get((0,inventory_paths/* joinPath */.uJ)(folder, target)) ?? []));
@@ -1529,9 +1473,10 @@ function listPlaces(lines) {
 var external_node_net_ = __webpack_require__(77030);
 ;// CONCATENATED MODULE: ./lib/init/next-steps/ssh-grant.js
 
+
 const RUNNER_TAG = 'tag:ci';
 function sshGrant(logins, substitute) {
-    const direct = logins.filter(({ jumps }) => jumps.length === 0);
+    const direct = directConnections(logins);
     const hosts = [...new Set(direct.map(({ host }) => host))];
     const names = hosts.filter((host) => (0,external_node_net_.isIP)(host) === 0);
     const dst = [...hosts.filter((host) => (0,external_node_net_.isIP)(host) !== 0), ...(names.length === 0 ? [] : [substitute])];
@@ -1673,13 +1618,6 @@ function listCredentials(project, { suffix }, settings) {
 
 ;// CONCATENATED MODULE: ./lib/init/access/secret-store.js
 
-function keyNames({ suffix }) {
-    return {
-        privateKey: `FLEET_SSH_KEY${suffix}`,
-        publicKey: `FLEET_SSH_PUBLIC_KEY${suffix}`,
-        knownHosts: `FLEET_KNOWN_HOSTS${suffix}`,
-    };
-}
 function reads(workflow, name) {
     return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
 }
@@ -1689,14 +1627,16 @@ const ORGANIZATION_SECRETS = 'actions/organization-secrets';
 class SecretStore {
     environment;
     github;
+    names;
     #otherJobs;
     #lists = new Map();
     constructor(github, workflow, names) {
         const jobs = Object.values((0,dist/* parseDocument */.Tp)(workflow).toJS()?.jobs ?? {});
-        const environment = jobs.find((job) => reads(JSON.stringify(job), keyNames(names).privateKey))?.environment;
+        const environment = jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))?.environment;
         this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
         this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
         this.github = github;
+        this.names = names;
     }
     async load() {
         const paths = new Set([VARIABLES, SECRETS, secretsPath(this.environment)]);
@@ -1873,7 +1813,6 @@ function pinSteps(workflow, path) {
 
 
 
-
 function listDoubts(workflow, options, isPrivate = true) {
     const { project, spec, access } = workflow;
     const steps = [...otherRemoteSteps(project, spec), ...sopsSteps(workflow)];
@@ -1887,8 +1826,6 @@ function listDoubts(workflow, options, isPrivate = true) {
 }
 function stepsAfterFiles({ options, settings }, workflow, commit) {
     const { project, spec, names, text, isGenerated } = workflow;
-    if (commit.refusal !== null)
-        return refusalSteps(commit.refusal);
     const steps = [
         ...listDoubts(workflow, options),
         ...actionSteps(workflow),
@@ -1899,7 +1836,7 @@ function stepsAfterFiles({ options, settings }, workflow, commit) {
     ];
     if (isGenerated && spec.network === 'self-hosted')
         steps.push(registrationStep(hostsLabels(spec)));
-    const known = [...Object.values(keyNames(names)), ...(0,lists/* namesOf */.eZ)(listCredentials(project, names, settings))];
+    const known = [...Object.values(names.keys), ...(0,lists/* namesOf */.eZ)(listCredentials(project, names, settings))];
     const needed = known.filter((name) => reads(text, name));
     if (needed.length > 0) {
         const finish = [
@@ -1970,6 +1907,52 @@ function assumedUserSteps({ inventory }, { sshUser }) {
     if (sshUser === null || fixes.length === 0)
         return [];
     return [[`The SSH user ${sshUser} is assumed. ${fixes.join(' ')}`]];
+}
+
+;// CONCATENATED MODULE: ./lib/init/pull-request/commit.js
+
+
+
+
+
+
+
+
+
+const COMMIT_SUBJECT = 'ci: set up fleet-role';
+function planCommit(project, paths, workflow, edits) {
+    const { checkout, source, files, inputs, inventory } = project;
+    const changed = checkout.uncommitted();
+    const composeLists = (0,fleet_fleet/* allHosts */.FD)(project.fleet).flatMap(({ name }) => inventory.valuesOf(name, collection_override/* COMPOSE_FILES */.Zz)[0]?.file ?? []);
+    const changedAlready = [...paths, ...source.files, ...composeLists].filter((path) => changed.has(path));
+    const changedByUserNext = listsToExtend(project).flatMap(({ location }) => location.file ?? []);
+    const toCommit = [...new Set([...edits.map(({ path }) => path), ...changedAlready, ...changedByUserNext])];
+    const read = (0,variables_files/* filesToRead */.lG)(files.entries, [source], (0,candidates/* playbookDirOf */.GK)(inputs));
+    const otherFiles = (0,variables_files/* withoutIgnoredFiles */.Ym)(read, inventory.groups).filter((path) => changed.has(path) && !toCommit.includes(path));
+    const checks = [];
+    if (otherFiles.length > 0) {
+        checks.push([
+            `${workflow === null ? 'An apply' : 'The workflow'} reads only committed variables. Check ${otherFiles.join(', ')} for unencrypted secrets, and commit what the cluster needs.`,
+        ]);
+    }
+    for (const warning of (0,unpublished/* plainSecretWarnings */.ST)(checkout, otherFiles))
+        checks.push([warning]);
+    const generated = workflow === null ? [] : [renderWorkflow(workflow.spec, workflow.names), renderNightly(workflow.names)];
+    const own = [COMMIT_SUBJECT, ...generated, ...renderInitVariables(project)];
+    const edited = toCommit.filter((path) => !(workflow?.isGenerated && path === workflow.names.path));
+    const changes = [...(workflow === null ? [] : (0,unpublished/* listUnpushed */.lR)(checkout)), ...(0,unpublished/* listUncommitted */.CC)(checkout, edited)];
+    const { refusal, diff } = (0,unpublished/* reviewChanges */.o2)(checkout, changes, (0,unpublished/* linesOf */.Dx)(...own));
+    if (workflow !== null && diff.length > 0)
+        checks.push([
+            'The pull request also publishes these lines, which init did not write. Check them for secrets:',
+            ...diff,
+        ]);
+    const reviewed = (0,unpublished/* linesOf */.Dx)(...own, ...[...changes, ...edits].map(({ after }) => after));
+    const commands = [
+        (0,shlex/* join */.fj)(['git', 'add', '--', ...toCommit]),
+        (0,shlex/* join */.fj)(['git', 'commit', '-m', COMMIT_SUBJECT, '--', ...toCommit]),
+    ];
+    return { files: toCommit, refusal, checks, reviewed, commands: toCommit.length === 0 ? [] : commands };
 }
 
 // EXTERNAL MODULE: ./lib/init/workflow/network.js
@@ -2076,7 +2059,7 @@ function toOutcome(login, result) {
         case 'exited':
             return {
                 ...outcome,
-                problem: `${login.name}: ${(0,output/* firstLine */.T)(result.stderr)}. Edit authorized_keys there yourself.`,
+                problem: `${login.name}: ${(0,output/* firstLine */.TM)(result.stderr)}. Edit authorized_keys there yourself.`,
             };
         case 'timed-out':
             return { ...outcome, isVerified: false, problem: `${login.name} did not respond in ${result.seconds}s.` };
@@ -2085,13 +2068,21 @@ function toOutcome(login, result) {
     }
 }
 
-// EXTERNAL MODULE: ./lib/terminal/prompt.js
-var terminal_prompt = __webpack_require__(81848);
 ;// CONCATENATED MODULE: ./lib/init/access/installed-keys.js
 
 
-async function findInstalledKeys(session, logins, names, store) {
-    const outcomes = await session.progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, null));
+function visitHosts(session, logins, edit) {
+    const describe = (outcomes) => {
+        const changed = outcomes.flatMap(({ login, isChanged }) => (isChanged ? login.name : []));
+        if (edit === null || changed.length === 0)
+            return undefined;
+        return `${edit.line === '' ? 'Revoked' : 'Authorised'} the key on ${(0,lists/* formatList */.ki)(changed)}`;
+    };
+    return session.progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, edit), describe);
+}
+async function findInstalledKeys(session, logins, store) {
+    const { names } = store;
+    const outcomes = await visitHosts(session, logins, null);
     const prefix = keyTag(names, '');
     const lines = outcomes
         .flatMap(({ login, tagged }) => tagged.map((each) => ({ ...each, host: login.name })))
@@ -2101,7 +2092,7 @@ async function findInstalledKeys(session, logins, names, store) {
     for (const tag of new Set(lines.map((line) => line.tag)))
         if (tag !== currentTag && (await store.github.wasNamed(tag.slice(prefix.length))))
             ownTags.add(tag);
-    const stored = store.variable(keyNames(names).publicKey);
+    const stored = store.variable(names.keys.publicKey);
     const own = lines.filter(({ tag }) => ownTags.has(tag));
     const hostsWithStoredKey = own.flatMap(({ host, key }) => (key === stored ? host : []));
     const hostsWithOtherKey = [...new Set(own.flatMap(({ host, key }) => (key === stored ? [] : host)))];
@@ -2131,7 +2122,7 @@ async function updateKnownHosts({ io, settings }, logins, stored) {
         (0,external_node_fs_.writeFileSync)(storedFile, stored);
         (0,external_node_fs_.writeFileSync)(givenFile, settings.sshKnownHosts ?? '');
         for (const [login, local] of effective) {
-            const name = knownHostName(login.host, login.port);
+            const name = knownHostName(login.connection.host, login.connection.port);
             const trusted = findTrusted(local, settings.sshKnownHosts === null ? null : givenFile).map((line) => line.replace(/^(@\S+\s+)?\S+\s+(\S+)\s+(\S+).*/, (_, marker = '', type, key) => `${marker}${name} ${type} ${key}`));
             const earlier = findEntries(name, [storedFile]);
             if (trusted.length === 0 && earlier.length === 0)
@@ -2193,159 +2184,6 @@ function uint32(value) {
     return bytes;
 }
 
-;// CONCATENATED MODULE: ./lib/init/access/grant-access.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-async function planGrant(session, workflow, store) {
-    const { project, names, text } = workflow;
-    const credentials = listCredentials(project, names, session.settings).filter(({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
-    const key = await planKey(session, workflow, store);
-    const hasEarlierKey = store?.variable(keyNames(names).publicKey) !== undefined;
-    return { key, hasEarlierKey, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
-}
-async function planKey(session, workflow, store) {
-    const { privateKey, publicKey } = keyNames(workflow.names);
-    if (!reads(workflow.text, privateKey))
-        return 'unused';
-    if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0))
-        return 'new';
-    const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
-    if (!isOurs || !store.hasSecret(privateKey)) {
-        const question = isOurs
-            ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
-            : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
-        if (await session.questions?.confirm(question, false))
-            return 'new';
-    }
-    return isOurs ? planStoredKey(session, workflow, store) : 'foreign';
-}
-async function planStoredKey(session, { names, access }, store) {
-    const { publicKey } = keyNames(names);
-    const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(session, access.logins, names, store);
-    if (hostsWithOtherKey.length > 0) {
-        (0,print/* say */.cv)(`The workflow's key on ${(0,lists/* formatList */.ki)(hostsWithOtherKey)} is not the one in ${publicKey}.`);
-        if (await session.questions?.confirm('Replace both with a new key?', false))
-            return 'new';
-        throw new errors/* UserError */.yo(`Nothing was changed. Find out who has edited ${publicKey}, or whether a host has missed a new key. Then run this again, and agree to replace the key.`);
-    }
-    if (hostsWithStoredKey.length > 0)
-        return 'stored';
-    requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
-    (0,print/* say */.cv)(`No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it.`);
-    return (await session.questions?.confirm('Replace it with a new key?', true)) ? 'new' : 'foreign';
-}
-function requireAllHosts(outcomes, consequence) {
-    const problems = outcomes.flatMap(({ login, isVerified, problem }) => (isVerified || login.isLost ? [] : problem));
-    if (problems.length > 0)
-        throw new errors/* UserError */.yo([...problems, `${consequence} Fix that, and run this again.`].join('\n'));
-}
-function describeGrant(grant, { access }, place) {
-    const secrets = [...(grant.key === 'new' ? ['a new SSH key'] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
-    const users = (0,lists/* formatList */.ki)([...new Set(access.logins.flatMap(({ user }) => user ?? []))]) || 'the SSH user';
-    const hosts = (0,sentences/* count */.U9)(access.logins.length, 'host');
-    const lines = [];
-    if (secrets.length > 0)
-        lines.push(`store ${(0,lists/* formatList */.ki)(secrets, secrets.length)} in ${place}`);
-    if (grant.key === 'new')
-        lines.push(`add the key to authorized_keys of ${users} on ${hosts}${grant.hasEarlierKey ? ', and revoke the earlier one' : ''}`);
-    if (grant.key === 'stored')
-        lines.push(`add the workflow's key to authorized_keys of ${users}, where it is missing`);
-    if (grant.storesHostKeys)
-        lines.push('give the workflow the host keys that you already trust');
-    return lines;
-}
-async function grantAccess(session, github, workflow, store, grant) {
-    const { names, access } = workflow;
-    const tag = keyTag(names, github.name);
-    const authorise = (publicKey, formerTags = []) => {
-        const edit = publicKey === undefined ? null : { tag, formerTags, publicKey, line: keyLine(publicKey, tag, access.logins) };
-        return connectHosts(session, workflow, store, edit, grant);
-    };
-    const storedKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
-    const outcomes = await (grant.key === 'new'
-        ? installNewKey(session, workflow, store, authorise)
-        : authorise(storedKey));
-    await storeCredentials(session, workflow, store, grant);
-    return outcomes;
-}
-async function installNewKey(session, { names, access }, store, authorise) {
-    const { privateKey, publicKey } = keyNames(names);
-    const installed = await findInstalledKeys(session, access.logins, names, store);
-    const isInUse = store.pathsOf(privateKey).length > 0;
-    if (isInUse || installed.dependsOnStoredKey)
-        requireAllHosts(installed.outcomes, 'The key was not replaced.');
-    await store.delete(privateKey);
-    const key = generateKey();
-    const outcomes = await authorise(key.publicKey, installed.formerTags);
-    const storeKey = async () => {
-        await store.setVariable(publicKey, key.publicKey);
-        await store.setSecret(privateKey, key.privateKey);
-    };
-    await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
-    const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
-    if (missed.length > 0 && store.variable(publicKey) !== undefined)
-        (0,print/* say */.cv)(`${(0,lists/* formatList */.ki)(missed)} may still accept the earlier key.`);
-    return outcomes;
-}
-async function connectHosts(session, { access: { logins }, names }, store, edit, { storesHostKeys }) {
-    const { progress } = session;
-    if (edit === null && !storesHostKeys)
-        return [];
-    let outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, edit), (all) => describeChanged('Authorised', all));
-    if (storesHostKeys) {
-        const { knownHosts } = keyNames(names);
-        const stored = store.variable(knownHosts) ?? '';
-        const verified = outcomes.flatMap(({ login, isVerified }) => (isVerified ? login : []));
-        const { text, missing } = await updateKnownHosts(session, verified, stored);
-        if (text !== stored)
-            await progress.during('Storing the host keys', () => store.setVariable(knownHosts, text), 'Stored the host keys');
-        outcomes = outcomes.map((outcome) => {
-            const problem = `No known_hosts file has the key of ${outcome.login.name}. Add it to ${knownHosts} yourself.`;
-            return missing.includes(outcome.login) ? { ...outcome, problem } : outcome;
-        });
-    }
-    if (edit !== null)
-        (0,print/* show */.WU)(stepBlocks([['If your playbook manages authorized_keys, give it this line:', edit.line]]));
-    return outcomes;
-}
-function describeChanged(verb, outcomes) {
-    const changed = outcomes.flatMap(({ login, isChanged }) => (isChanged ? login.name : []));
-    return changed.length === 0 ? undefined : `${verb} the key on ${(0,lists/* formatList */.ki)(changed)}`;
-}
-async function storeCredentials({ progress }, workflow, store, { key, credentials }) {
-    if (key === 'new' || credentials.length > 0)
-        (0,print/* show */.WU)(stepBlocks(policySteps(workflow)));
-    for (const credential of credentials) {
-        const { name, isVariable } = credential;
-        const value = credential.value ?? (await askFor(credential));
-        const write = () => (isVariable ? store.setVariable(name, value) : store.setSecret(name, value));
-        await progress.during(`Storing ${name}`, write, `Stored ${name}`);
-    }
-}
-async function askFor({ prompt, source, isVariable }) {
-    if (source !== undefined)
-        (0,print/* show */.WU)(stepBlocks([source]));
-    for (;;) {
-        const answer = await (0,terminal_prompt/* ask */.k)(`${prompt}${isVariable ? '' : ' (hidden)'}: `, { isSecret: !isVariable });
-        if (answer === null)
-            throw new errors/* UserError */.yo(CANCELLED);
-        if (answer.trim() !== '')
-            return answer.trim();
-    }
-}
-
 // EXTERNAL MODULE: ./lib/hosts/ssh/failures.js
 var failures = __webpack_require__(80599);
 ;// CONCATENATED MODULE: ./lib/init/pull-request/open-pull-request.js
@@ -2363,7 +2201,10 @@ async function listPullRequests(github) {
 function isInitBranch(branch, { name }) {
     return branch.replace(/-\d+$/, '') === `${name}-init`;
 }
-async function planProposal(checkout, github, { base, names, paths, edits }) {
+async function planProposal(github, workflow, paths, edits) {
+    const { project, names } = workflow;
+    const { checkout } = project;
+    const base = workflow.spec.branch;
     const remote = fetchBase(checkout, github, base);
     const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
     const textAt = (commit, path) => checkout.readAt(commit, path).trim();
@@ -2393,15 +2234,9 @@ async function planProposal(checkout, github, { base, names, paths, edits }) {
     const isAdoption = !hasWorkflow && setsNew(fleet_variables/* ENABLED */.ez);
     const startsUpdate = hasWorkflow && !isInitBranch(current, names);
     const unpushed = Number(checkout.git('rev-list', '--count', 'HEAD', '--not', '--remotes=origin'));
-    return {
-        base,
-        head: current === base ? unusedBranch(checkout, names) : current,
-        existing,
-        unpushed,
-        hasWorkflow,
-        isAdoption,
-        startsUpdate,
-    };
+    const head = current === base ? unusedBranch(checkout, names) : current;
+    const commit = planCommit(project, paths, workflow, edits);
+    return { base, head, existing, commit, unpushed, hasWorkflow, isAdoption, startsUpdate };
 }
 function fetchBase(checkout, { name, defaultBranch }, base) {
     git(checkout, 'fetch', '--quiet', '--prune', '--no-prune-tags', 'origin', '+refs/heads/*:refs/remotes/origin/*');
@@ -2423,12 +2258,12 @@ function switchToHead(checkout, { head }) {
     if (checkout.currentBranch() !== head)
         git(checkout, 'switch', '--quiet', '--create', head);
 }
-async function propose(checkout, github, { base, head, existing }, { files, reviewed }) {
+async function propose(checkout, github, { base, head, existing, commit: { files, reviewed } }) {
     if (files.length > 0) {
         git(checkout, 'add', '--', ...files.filter((path) => checkout.stat(path)));
         git(checkout, 'commit', '--quiet', '--message', COMMIT_SUBJECT, '--', ...files);
     }
-    rejectUnreviewedLines(checkout, reviewed);
+    rejectUnreviewedLines(checkout, reviewed, files.length > 0 ? checkout.git('rev-parse', 'HEAD') : null);
     git(checkout, 'push', '--quiet', '--no-follow-tags', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
     if (existing && existing.base.ref !== base)
         await github.send('PATCH', `pulls/${existing.number}`, { base });
@@ -2436,11 +2271,13 @@ async function propose(checkout, github, { base, head, existing }, { files, revi
     return (existing ?? (await github.send('POST', 'pulls', { title: COMMIT_SUBJECT, body, base, head })))
         .html_url;
 }
-function rejectUnreviewedLines(checkout, reviewed) {
-    for (const { path, before, after } of (0,unpublished/* listUnpushed */.lR)(checkout)) {
+function rejectUnreviewedLines(checkout, reviewed, ownCommit) {
+    for (const { path, commit, before, after } of (0,unpublished/* listUnpushed */.lR)(checkout)) {
+        if (path === null && commit === ownCommit)
+            continue;
         const earlier = (0,unpublished/* linesOf */.Dx)(before);
-        if (path !== null && [...(0,unpublished/* linesOf */.Dx)(after)].some((line) => !earlier.has(line) && !reviewed.has(line)))
-            throw new errors/* UserError */.yo(`${path} has changed since you agreed, so nothing was pushed. To review it, run this again.`);
+        if ([...(0,unpublished/* linesOf */.Dx)(after)].some((line) => !earlier.has(line) && !reviewed.has(line)))
+            throw new errors/* UserError */.yo(`${path ?? 'A commit message'} has changed since you agreed, so nothing was pushed. To review it, run this again.`);
     }
 }
 const GIT_FIXES = [
@@ -2450,7 +2287,7 @@ const GIT_FIXES = [
 function git({ root }, ...args) {
     const { status, signal, stdout, stderr } = (0,external_node_child_process_.spawnSync)('git', args, { cwd: root, encoding: 'utf8' });
     if (status === 0)
-        return stdout;
+        return;
     if (signal === 'SIGINT')
         throw new errors/* UserError */.yo(CANCELLED);
     const otherwise = args[0] === 'commit' ? 'Fix that or commit the staged files yourself' : 'Fix that';
@@ -2483,25 +2320,36 @@ function git({ root }, ...args) {
 
 
 
-
-
 const CREATED_BY_USER = {
     tailscale: "Tailscale's OAuth client",
     headscale: "Headscale's key",
     'self-hosted': 'the runner',
 };
 async function removeSetUp(session, project, github) {
+    const removal = await planRemoval(session, project, github);
+    const { names, logins, repository, pulls, toDelete } = removal;
+    const tag = keyTag(names, repository);
+    const intents = [`remove the line tagged ${tag} from authorized_keys on ${(0,sentences/* count */.U9)(logins.length, 'host')}`];
+    if (toDelete.length > 0)
+        intents.unshift(`delete ${(0,lists/* formatList */.ki)(toDelete, toDelete.length)} from ${repository}`);
+    (0,print/* show */.W)(intentBlocks('init --remove will:', [...intents, ...pulls.map((pull) => `close ${pull.html_url}`)]));
+    if (session.settings.dryRun)
+        return (0,print/* say */.c)('This was a dry run. Nothing was changed.');
+    await requireConfirmation(session, 'Continue? Without the key, no merge is applied.', false, 'changed');
+    const lost = await revokeAccess(session, project, removal, tag);
+    (0,print/* say */.c)(`The line tagged ${tag} is gone from ${(0,sentences/* count */.U9)(logins.length - lost.length, 'host')}. If your playbook has it, delete it there too.`, ...describeLeftovers(project, removal, lost));
+}
+async function planRemoval(session, project, github) {
     const { checkout, settings, io, progress } = session;
     const names = chooseNames(project, false);
-    const { privateKey, publicKey, knownHosts } = keyNames(names);
+    const { privateKey, publicKey, knownHosts } = names.keys;
     const workflow = checkout.read(names.path) ?? '';
-    if (workflow === '' &&
-        (await findOtherInventories(session, project)).some(({ location }) => !(0,inventory_paths/* isExample */.tG)(location.path)))
+    const others = workflow === '' ? await findOtherInventories(session, project) : [];
+    if (others.some(({ location }) => !(0,inventory_paths/* isExample */.tG)(location.path)))
         throw new errors/* UserError */.yo(`This repository has several inventories, and no workflow here shows which key is that of ${project.source.path}. Nothing was changed. Check out a commit that has its workflow, and run this again.`);
     const { sshUser, network = 'terminal' } = choicesIn(workflow);
     const { logins } = await planAccess(project.fleet, io, settings.sshUser ?? sshUser ?? null);
     const repository = github?.name ?? (0,github_cli/* locateOrigin */.hY)(checkout).name;
-    const tag = keyTag(names, repository);
     const store = github && (await progress.during(`Reading ${repository}`, () => new SecretStore(github, workflow, names).load()));
     const pulls = (github ? await listPullRequests(github) : []).filter(({ head }) => isInitBranch(head.ref, names));
     const isStored = (name) => store !== null && store.pathsOf(name).length > 0;
@@ -2510,58 +2358,204 @@ async function removeSetUp(session, project, github) {
     const kept = credentials.filter((name) => isShared(project, names, name));
     const own = [privateKey, ...credentials, knownHosts, publicKey].filter((name) => !kept.includes(name));
     const toDelete = isForeign ? [] : own.filter(isStored);
-    const intents = [`remove the line tagged ${tag} from authorized_keys on ${(0,sentences/* count */.U9)(logins.length, 'host')}`];
-    if (toDelete.length > 0)
-        intents.unshift(`delete ${(0,lists/* formatList */.ki)(toDelete, toDelete.length)} from ${repository}`);
-    (0,print/* show */.WU)(intentBlocks('init --remove will:', [...intents, ...pulls.map((pull) => `close ${pull.html_url}`)]));
-    if (settings.dryRun)
-        return (0,print/* say */.cv)('This was a dry run. Nothing was changed.');
-    await requireConfirmation(session, 'Continue? Without the key, no merge is applied.', false, 'changed');
+    return { names, network, logins, repository, store, pulls, isForeign, toDelete, kept };
+}
+async function revokeAccess(session, { checkout, fleet }, { names, logins, repository, store, pulls, isForeign, toDelete }, tag) {
+    const { progress } = session;
+    const { privateKey, publicKey, knownHosts } = names.keys;
     const remove = (name) => progress.during(`Deleting ${name}`, async () => store?.delete(name), `Deleted ${name}`);
     for (const name of toDelete)
         if (name !== publicKey && name !== knownHosts)
             await remove(name);
-    for (const { number, html_url: url } of pulls)
-        await progress.during('Closing', async () => github?.send('PATCH', `pulls/${number}`, { state: 'closed' }), `Closed ${url}`);
+    for (const { number, html_url: url } of pulls) {
+        const close = async () => store?.github.send('PATCH', `pulls/${number}`, { state: 'closed' });
+        await progress.during('Closing', close, `Closed ${url}`);
+    }
     const key = store?.variable(publicKey) ?? '';
-    const formerTags = store ? (await findInstalledKeys(session, logins, names, store)).formerTags : [];
-    const outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, { tag, formerTags, publicKey: isBarePublicKey(key) ? key : '', line: '' }), (all) => describeChanged('Revoked', all));
+    const formerTags = store ? (await findInstalledKeys(session, logins, store)).formerTags : [];
+    const edit = { tag, formerTags, publicKey: isBarePublicKey(key) ? key : '', line: '' };
+    const outcomes = await visitHosts(session, logins, edit);
     const problems = outcomes.flatMap(({ problem, login }) => (login.isLost ? [] : (problem ?? [])));
-    for (const { name, connectionProblem } of (0,fleet_fleet/* allHosts */.FD)(project.fleet))
+    for (const { name, connectionProblem } of (0,fleet_fleet/* allHosts */.FD)(fleet))
         if (connectionProblem !== null)
             problems.push(`${name} was not contacted. ${connectionProblem.message}`);
-    if (github === null)
+    if (store === null)
         problems.push(`Any secrets of ${repository} remain.`);
     if (isForeign)
         problems.push(`init did not create the key in ${privateKey}. Delete its line from authorized_keys on every host, and run "gh secret delete ${privateKey} --repo ${checkout.originName()}".`);
-    (0,print/* show */.WU)((0,block/* textBlocks */.IH)(problems));
+    (0,print/* say */.c)(...problems);
     if (problems.length > 0)
         throw new errors/* UserError */.yo('The removal is unfinished. Fix that, and run this again.');
     for (const name of [knownHosts, publicKey])
         if (toDelete.includes(name))
             await remove(name);
-    const lost = outcomes.flatMap(({ problem, login }) => (problem === null ? [] : login.name));
-    const former = [...lost, ...listFormerHosts(store?.variable(knownHosts) ?? '', logins)];
+    return outcomes.flatMap(({ problem, login }) => (problem === null ? [] : login.name));
+}
+function describeLeftovers({ checkout }, removal, lost) {
+    const { names, network, logins, store, kept } = removal;
+    const current = new Set(logins.map(({ connection }) => knownHostName(connection.host, connection.port)));
+    const known = new Set(store?.variable(names.keys.knownHosts)?.match(/^[^#@|\s]\S*/gm));
+    const former = [...lost, ...[...known].filter((name) => !current.has(name))];
     const files = [names.path, names.nightlyPath].filter((path) => checkout.stat(path));
     const leftovers = [...files, CREATED_BY_USER[network] ?? []].flat();
-    const lines = [
-        `The line tagged ${tag} is gone from ${(0,sentences/* count */.U9)(logins.length - lost.length, 'host')}. If your playbook has it, delete it there too.`,
-    ];
+    const lines = [];
     if (former.length > 0)
         lines.push(`These lost or former hosts may still have that line: ${former.join(', ')}.`);
     if (kept.length > 0)
         lines.push(`Kept ${(0,lists/* formatList */.ki)(kept)}, which another workflow may need.`);
     if (leftovers.length > 0)
         lines.push(`To set up again, run init. Otherwise, delete ${(0,lists/* formatList */.ki)(leftovers)}.`);
-    (0,print/* show */.WU)((0,block/* textBlocks */.IH)(lines));
+    return lines;
 }
 function isShared({ files, checkout }, { path }, name) {
     const readers = [...files.entries.keys()].filter((each) => (0,merge_effect/* isWorkflowPath */.$)(each) && reads(checkout.read(each) ?? '', name));
     return readers.length === 0 ? !name.startsWith('FLEET_') : readers.some((each) => each !== path);
 }
-function listFormerHosts(knownHosts, logins) {
-    const current = new Set(logins.map(({ host, port }) => knownHostName(host, port)));
-    return [...new Set(knownHosts.match(/^[^#@|\s]\S*/gm))].filter((name) => !current.has(name));
+
+// EXTERNAL MODULE: ./lib/terminal/prompt.js
+var terminal_prompt = __webpack_require__(81848);
+;// CONCATENATED MODULE: ./lib/init/access/grant-access.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+async function planGrant(session, workflow, store) {
+    const { project, names, text } = workflow;
+    const credentials = listCredentials(project, names, session.settings).filter(({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
+    const key = await planKey(session, workflow, store);
+    return { key, hasEarlierKey: store?.variable(names.keys.publicKey) !== undefined, credentials };
+}
+async function planKey(session, workflow, store) {
+    const { privateKey, publicKey } = workflow.names.keys;
+    if (!reads(workflow.text, privateKey))
+        return 'unused';
+    if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0))
+        return 'new';
+    const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
+    if (!isOurs || !store.hasSecret(privateKey)) {
+        const question = isOurs
+            ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
+            : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
+        if (await session.questions?.confirm(question, false))
+            return 'new';
+    }
+    return isOurs ? planStoredKey(session, workflow, store) : 'foreign';
+}
+async function planStoredKey(session, { names, access }, store) {
+    const { publicKey } = names.keys;
+    const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(session, access.logins, store);
+    if (hostsWithOtherKey.length > 0) {
+        (0,print/* say */.c)(`The workflow's key on ${(0,lists/* formatList */.ki)(hostsWithOtherKey)} is not the one in ${publicKey}.`);
+        if (await session.questions?.confirm('Replace both with a new key?', false))
+            return 'new';
+        throw new errors/* UserError */.yo(`Nothing was changed. Find out who has edited ${publicKey}, or whether a host has missed a new key. Then run this again, and agree to replace the key.`);
+    }
+    if (hostsWithStoredKey.length > 0)
+        return 'stored';
+    requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
+    (0,print/* say */.c)(`No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it.`);
+    return (await session.questions?.confirm('Replace it with a new key?', true)) ? 'new' : 'foreign';
+}
+function requireAllHosts(outcomes, consequence) {
+    const problems = outcomes.flatMap(({ login, isVerified, problem }) => (isVerified || login.isLost ? [] : problem));
+    if (problems.length > 0)
+        throw new errors/* UserError */.yo([...problems, `${consequence} Fix that, and run this again.`].join('\n'));
+}
+function describeGrant(grant, { access, names, text }, place) {
+    const secrets = [...(grant.key === 'new' ? ['a new SSH key'] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
+    const users = (0,lists/* formatList */.ki)([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
+    const hosts = (0,sentences/* count */.U9)(access.logins.length, 'host');
+    const lines = [];
+    if (secrets.length > 0)
+        lines.push(`store ${(0,lists/* formatList */.ki)(secrets, secrets.length)} in ${place}`);
+    if (grant.key === 'new')
+        lines.push(`add the key to authorized_keys of ${users} on ${hosts}${grant.hasEarlierKey ? ', and revoke the earlier one' : ''}`);
+    if (grant.key === 'stored')
+        lines.push(`add the workflow's key to authorized_keys of ${users}, where it is missing`);
+    if (reads(text, names.keys.knownHosts))
+        lines.push('give the workflow the host keys that you already trust');
+    return lines;
+}
+async function grantAccess(session, workflow, store, grant) {
+    const storedKey = grant.key === 'stored' ? store.variable(workflow.names.keys.publicKey) : undefined;
+    const outcomes = await (grant.key === 'new'
+        ? installNewKey(session, workflow, store)
+        : connectHosts(session, workflow, store, storedKey));
+    await storeCredentials(session, workflow, store, grant);
+    return outcomes;
+}
+async function installNewKey(session, workflow, store) {
+    const { privateKey, publicKey } = workflow.names.keys;
+    const installed = await findInstalledKeys(session, workflow.access.logins, store);
+    const isInUse = store.pathsOf(privateKey).length > 0;
+    if (isInUse || installed.dependsOnStoredKey)
+        requireAllHosts(installed.outcomes, 'The key was not replaced.');
+    await store.delete(privateKey);
+    const key = generateKey();
+    const outcomes = await connectHosts(session, workflow, store, key.publicKey, installed.formerTags);
+    const storeKey = async () => {
+        await store.setVariable(publicKey, key.publicKey);
+        await store.setSecret(privateKey, key.privateKey);
+    };
+    await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
+    const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
+    if (missed.length > 0 && store.variable(publicKey) !== undefined)
+        (0,print/* say */.c)(`${(0,lists/* formatList */.ki)(missed)} may still accept the earlier key.`);
+    return outcomes;
+}
+async function connectHosts(session, { access: { logins }, names, text: workflow }, store, publicKey, formerTags = []) {
+    const { progress } = session;
+    const { knownHosts } = names.keys;
+    const tag = keyTag(names, store.github.name);
+    const edit = publicKey === undefined ? null : { tag, formerTags, publicKey, line: keyLine(publicKey, tag, logins) };
+    if (edit === null && !reads(workflow, knownHosts))
+        return [];
+    let outcomes = await visitHosts(session, logins, edit);
+    if (reads(workflow, knownHosts)) {
+        const stored = store.variable(knownHosts) ?? '';
+        const verified = outcomes.flatMap(({ login, isVerified }) => (isVerified ? login : []));
+        const { text, missing } = await updateKnownHosts(session, verified, stored);
+        if (text !== stored)
+            await progress.during('Storing the host keys', () => store.setVariable(knownHosts, text), 'Stored the host keys');
+        outcomes = outcomes.map((outcome) => {
+            const problem = `No known_hosts file has the key of ${outcome.login.name}. Add it to ${knownHosts} yourself.`;
+            return missing.includes(outcome.login) ? { ...outcome, problem } : outcome;
+        });
+    }
+    if (edit !== null)
+        (0,print/* show */.W)(stepBlocks([['If your playbook manages authorized_keys, give it this line:', edit.line]]));
+    return outcomes;
+}
+async function storeCredentials({ progress }, workflow, store, { key, credentials }) {
+    if (key === 'new' || credentials.length > 0)
+        (0,print/* show */.W)(stepBlocks(policySteps(workflow)));
+    for (const credential of credentials) {
+        const { name, isVariable } = credential;
+        const value = credential.value ?? (await askFor(credential));
+        const write = () => (isVariable ? store.setVariable(name, value) : store.setSecret(name, value));
+        await progress.during(`Storing ${name}`, write, `Stored ${name}`);
+    }
+}
+async function askFor({ prompt, source, isVariable }) {
+    if (source !== undefined)
+        (0,print/* show */.W)(stepBlocks([source]));
+    for (;;) {
+        const answer = await (0,terminal_prompt/* ask */.k)(`${prompt}${isVariable ? '' : ' (hidden)'}: `, { isSecret: !isVariable });
+        if (answer === null)
+            throw new errors/* UserError */.yo(CANCELLED);
+        if (answer.trim() !== '')
+            return answer.trim();
+    }
 }
 
 // EXTERNAL MODULE: ./lib/system/wait.js
@@ -2603,9 +2597,13 @@ function hasFailed({ conclusion }) {
     return conclusion !== null && conclusion !== 'success';
 }
 async function readFailure(github, run) {
-    const checks = await github.list(`commits/${run.head_sha}/check-runs`, 'check_runs').catch(() => []);
+    const checks = await github.list(`commits/${run.head_sha}/check-runs`, 'check_runs').catch(() => null);
+    if (checks === null)
+        return [];
     const report = checks.findLast(({ name, conclusion, started_at: startedAt }) => name.startsWith('fleet-role') && conclusion === 'failure' && startedAt >= run.run_started_at);
-    const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm) ?? [];
+    const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm);
+    if (!prose)
+        return null;
     return prose
         .slice(0, 2)
         .map((line) => line.replace(/\*\*|`|^- /g, '').replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)/g, '$1$2'));
@@ -2641,12 +2639,12 @@ async function awaitRun(target, event, isWanted) {
 
 
 
-
 function canTest({ isGenerated, spec }) {
     return isGenerated && spec.network !== 'terminal';
 }
-async function testWorkflow({ checkout, progress }, github, workflow, proposal, store, outcomes) {
+async function testWorkflow({ checkout, progress }, workflow, proposal, store, outcomes) {
     const { spec, names, access, project } = workflow;
+    const { github } = store;
     const branch = proposal?.head ?? spec.branch;
     const target = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
     const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME --repo ${checkout.originName()}".`;
@@ -2654,13 +2652,13 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
         const passed = (run) => run === null || hasFailed(run) ? undefined : `The ${what} passed on ${branch}`;
         const run = await progress.during(`Waiting for the ${what} on GitHub`, start, passed);
         if (run === null)
-            return (0,print/* say */.cv)(`GitHub cannot run the ${what} until ${names.path} is on ${github.defaultBranch}. After that merge, pull and run init again to test it.`);
+            return (0,print/* say */.c)(`GitHub cannot run the ${what} until ${names.path} is on ${github.defaultBranch}. After that merge, pull and run init again to test it.`);
         if (!hasFailed(run))
             return;
         const reason = await readFailure(github, run);
-        (0,print/* show */.WU)((0,block/* textBlocks */.IH)(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
-        if (/sudo|Vault|SOPS/.test(reason.join()))
-            (0,print/* say */.cv)(ifWrong);
+        (0,print/* say */.c)(...(reason ?? [`The job left no report, so read its log. ${ifNoReport}`]));
+        if (reason?.some((line) => /sudo|Vault|SOPS/.test(line)))
+            (0,print/* say */.c)(ifWrong);
         throw new errors/* UserError */.yo(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
     };
     if (proposal !== null)
@@ -2669,15 +2667,15 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
         return;
     const labels = hostsLabels(spec);
     if (spec.network === 'self-hosted' && !(await github.hasRunner(labels)))
-        (0,print/* show */.WU)(stepBlocks([registrationStep(labels)]));
+        (0,print/* show */.W)(stepBlocks([registrationStep(labels)]));
     const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
     if (hasNewHost && proposal === null)
-        (0,print/* show */.WU)(stepBlocks(policySteps(workflow)));
+        (0,print/* show */.W)(stepBlocks(policySteps(workflow)));
     const validSince = proposal === null || hasNewHost ? Number.POSITIVE_INFINITY : (await store.load()).updatedAt;
     const mode = access.logins.some(({ isLost }) => isLost) ? 'dry-run' : 'status';
     await expectSuccess('access test', () => testAccess(target, mode, validSince), ifWrong);
     if (proposal === null && checkout.git('diff', '--name-only', `origin/${branch}`, '--', ...project.source.files))
-        (0,print/* say */.cv)(`Your inventory differs from that on ${branch}, so the test has not covered any host that you are adding.`);
+        (0,print/* say */.c)(`Your inventory differs from that on ${branch}, so the test has not covered any host that you are adding.`);
 }
 
 ;// CONCATENATED MODULE: ./lib/init/set-up.js
@@ -2694,19 +2692,12 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
 
 
 
-
-
-async function setUp(session, github, workflow, { edits, paths }) {
+async function setUp(session, github, workflow, paths, edits) {
     const { checkout, settings, options, progress } = session;
-    const { project, names, spec, text } = workflow;
-    const proposal = await planProposal(checkout, github, { base: spec.branch, names, paths, edits });
-    const commit = planCommit(project, paths, workflow, edits);
+    const { names, spec, text } = workflow;
+    const proposal = await planProposal(github, workflow, paths, edits);
     if (proposal !== null)
-        rejectUnfinishedFiles(workflow, commit);
-    const uncommitted = checkout.uncommitted();
-    const ownEdits = commit.files.filter((path) => uncommitted.has(path) && !(0,merge_effect/* isWorkflowPath */.$)(path));
-    if (proposal?.startsUpdate && ownEdits.length > 0)
-        throw new errors/* UserError */.yo(`The pull request would also apply your uncommitted edits of ${(0,lists/* formatList */.ki)(ownEdits)}. Commit them to a branch if it should, or else stash them, and run this again.`);
+        rejectUnfinishedFiles(workflow, proposal);
     const store = new SecretStore(github, text, names);
     await progress.during(`Reading ${github.name}`, async () => {
         if (/\b(?:secrets|vars)\./.test(text))
@@ -2718,15 +2709,15 @@ async function setUp(session, github, workflow, { edits, paths }) {
     const place = store.environment
         ? `the environment ${store.environment} of ${github.name}`
         : `${github.name}, for use by anyone with write access`;
-    const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, commit, github.name)];
+    const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, github.name)];
     if (canTest(workflow))
         intents.push(ACCESS_TEST);
     if (intents.length === 0)
-        return (0,print/* say */.cv)('Nothing is left to set up.');
+        return (0,print/* say */.c)('Nothing is left to set up.');
     const doubts = [...listDoubts(workflow, options, github.isPrivate)];
     if (proposal !== null)
-        doubts.push(...baseDoubts(session, github, proposal), ...commit.checks);
-    (0,print/* show */.WU)([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
+        doubts.push(...baseDoubts(session, github, proposal), ...proposal.commit.checks);
+    (0,print/* show */.W)([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
     if (settings.dryRun)
         return;
     const question = 'Continue? --dry-run shows the files, and --remove revokes the access.';
@@ -2734,36 +2725,43 @@ async function setUp(session, github, workflow, { edits, paths }) {
     if (proposal !== null)
         switchToHead(checkout, proposal);
     checkout.write(edits);
-    const outcomes = await grantAccess(session, github, workflow, store, grant);
+    const outcomes = await grantAccess(session, workflow, store, grant);
     let url = null;
     if (proposal !== null) {
-        const work = () => propose(checkout, github, proposal, commit);
+        const work = () => propose(checkout, github, proposal);
         url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
     }
     reportHostProblems(workflow, outcomes);
     if (workflow.isGenerated)
-        await testWorkflow(session, github, workflow, proposal, store, outcomes);
+        await testWorkflow(session, workflow, proposal, store, outcomes);
     else
-        (0,print/* say */.cv)(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
+        (0,print/* say */.c)(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
     if (url !== null)
-        (0,print/* show */.WU)(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
+        (0,print/* show */.W)(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
 }
 const ACCESS_TEST = "test the workflow's access to the hosts";
 async function showSetUp(session, workflow, commit) {
     rejectSecrets(commit);
     const grant = await planGrant(session, workflow, null);
-    const intents = [...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub')];
-    intents.push(`commit the files, and open a pull request into ${workflow.spec.branch}`, ...(canTest(workflow) ? [ACCESS_TEST] : []));
-    (0,print/* show */.WU)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
-    (0,print/* show */.WU)(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
+    const intents = [
+        ...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub'),
+        `commit the files, and open a pull request into ${workflow.spec.branch}`,
+    ];
+    if (canTest(workflow))
+        intents.push(ACCESS_TEST);
+    (0,print/* show */.W)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
+    (0,print/* show */.W)(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
 }
-function rejectUnfinishedFiles({ project }, commit) {
+function rejectUnfinishedFiles({ project }, { commit, startsUpdate }) {
     rejectSecrets(commit);
     const steps = composeFileSteps(project);
-    if (steps.length === 0)
-        return;
-    (0,print/* show */.WU)(stepBlocks(steps));
-    throw new errors/* UserError */.yo('Nothing was changed. Make that edit, and run this again.');
+    (0,print/* show */.W)(stepBlocks(steps));
+    if (steps.length > 0)
+        throw new errors/* UserError */.yo('Nothing was changed. Make that edit, and run this again.');
+    const uncommitted = project.checkout.uncommitted();
+    const ownEdits = commit.files.filter((path) => uncommitted.has(path) && !(0,merge_effect/* isWorkflowPath */.$)(path));
+    if (startsUpdate && ownEdits.length > 0)
+        throw new errors/* UserError */.yo(`The pull request would also apply your uncommitted edits of ${(0,lists/* formatList */.ki)(ownEdits)}. Commit them to a branch if it should, or else stash them, and run this again.`);
 }
 function rejectSecrets({ refusal }) {
     if (refusal !== null)
@@ -2778,10 +2776,11 @@ function baseDoubts({ settings }, { defaultBranch }, { base, hasWorkflow }) {
         ],
     ];
 }
-function describeProposal(proposal, { files }, repository) {
+function describeProposal(proposal, repository) {
     if (proposal === null)
         return [];
     const { base, head, existing, unpushed } = proposal;
+    const { files } = proposal.commit;
     const lines = files.length === 0 ? [] : [`commit ${(0,lists/* formatList */.ki)(files, files.length)} to the branch ${head}`];
     if (unpushed > 0)
         lines.push(`push ${(0,sentences/* count */.U9)(unpushed, 'earlier commit')} that only this clone has`);
@@ -2792,7 +2791,7 @@ function describeProposal(proposal, { files }, repository) {
 }
 function reportHostProblems(workflow, outcomes) {
     const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
-    (0,print/* show */.WU)((0,block/* textBlocks */.IH)(failed.flatMap(({ problem }) => problem ?? [])));
+    (0,print/* say */.c)(...failed.flatMap(({ problem }) => problem ?? []));
     const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
     if (unfinished.length > 0)
         throw new errors/* UserError */.yo(`The set-up is unfinished on ${(0,lists/* formatList */.ki)(unfinished)}. Fix that, and run this again.`);
@@ -2801,6 +2800,7 @@ function reportHostProblems(workflow, outcomes) {
 // EXTERNAL MODULE: ./lib/git/refs.js
 var refs = __webpack_require__(78816);
 ;// CONCATENATED MODULE: ./lib/init/workflow/choices.js
+
 
 
 
@@ -2854,7 +2854,7 @@ async function completeChoices(chosen, project, access, { settings, questions },
     if (branch === null)
         throw new errors/* UserError */.yo('The default branch is unknown. Name the fleet branch with --branch.');
     const mesh = (0,workflow_network/* readMesh */.oH)(project);
-    const directAddresses = access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host);
+    const directAddresses = directConnections(access.logins).map(({ host }) => host);
     const suggested = (0,workflow_network/* suggestNetwork */.N8)(directAddresses, mesh);
     const passwords = choosePasswords(chosen, project, settings);
     const ownRunner = findOwnRunner(checkout.read(workflowPath) ?? '');
@@ -2941,16 +2941,16 @@ async function draftWorkflow(session, github, project, names, given) {
     const choices = await completeChoices(chosen, project, access, session, github, names.path);
     const spec = { ...choices, pins: pinsIn(before ?? '') };
     if (!spec.requiresReview)
-        (0,print/* say */.cv)(`The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
+        (0,print/* say */.c)(`The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
             `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`);
     const edit = { path: names.path, before, after: renderWorkflow(spec, names) };
     const isEdited = before !== null &&
         before !== edit.after &&
         !isGenerated(before, withEarlierSelection(spec, before, project, names), names);
     if (isEdited && !options.overwrite) {
-        (0,print/* show */.WU)((0,edit_diff/* editBlocks */.D)(edit, (lines) => (0,plain_secrets/* withoutPlainSecrets */.o)(lines, (0,unpublished/* linesOf */.Dx)(edit.after))));
+        (0,print/* show */.W)((0,edit_diff/* editBlocks */.D)(edit, (lines) => (0,plain_secrets/* withoutPlainSecrets */.o)(lines, (0,unpublished/* linesOf */.Dx)(edit.after))));
         if (!(await questions?.confirm(`Replace your ${names.path}?`, false))) {
-            (0,print/* say */.cv)(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
+            (0,print/* say */.c)(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
             const kept = { ...spec, ...earlier };
             if ((await (0,merge_effect/* findMergeEffect */.p)(project.files, project.inputs.inventory)) === 'none')
                 kept.network = 'terminal';
@@ -3055,7 +3055,7 @@ async function setUpRepository(initial) {
     if (correction !== null && !workflow?.isGenerated)
         rejectStaleWorkflow(project, correction);
     if (correction !== null)
-        (0,print/* say */.cv)(`${correction.inventory} lists the same machines, so it no longer enables fleet-role.`);
+        (0,print/* say */.c)(`${correction.inventory} lists the same machines, so it no longer enables fleet-role.`);
     const inventoryEdits = [...(correction?.edits ?? []), variablesEdit].filter((edit) => edit !== null);
     const edits = [...(workflow?.edits ?? []), ...inventoryEdits];
     const workflowPaths = workflowNames === null ? [] : [workflowNames.path, workflowNames.nightlyPath];
@@ -3063,24 +3063,28 @@ async function setUpRepository(initial) {
     const showsDetails = !usesGitHub || settings.dryRun;
     const ownLines = (0,unpublished/* linesOf */.Dx)(...(workflow?.edits ?? []).map(({ after }) => after));
     if (showsDetails)
-        (0,print/* show */.WU)(edits.flatMap((edit) => (0,edit_diff/* editBlocks */.D)(edit, (lines) => (0,plain_secrets/* withoutPlainSecrets */.o)(lines, ownLines))));
-    (0,print/* show */.WU)(await selectionBlocks(project, others, inventoryEdits));
+        (0,print/* show */.W)(edits.flatMap((edit) => (0,edit_diff/* editBlocks */.D)(edit, (lines) => (0,plain_secrets/* withoutPlainSecrets */.o)(lines, ownLines))));
+    (0,print/* show */.W)(await selectionBlocks(project, others, inventoryEdits));
     const aboutUpgrades = showsDetails ? await upgradeBlocks(project) : [];
     if (workflow !== null && github !== null) {
-        await setUp(session, github, workflow, { edits, paths });
+        await setUp(session, github, workflow, paths, edits);
     }
     else if (!settings.dryRun) {
         const commit = planCommit(project, paths, workflow, edits);
         await confirmAndWrite(session, edits, usesGitHub);
-        const steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
-        (0,print/* show */.WU)([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
+        let steps;
+        if (commit.refusal !== null)
+            steps = [[`${commit.refusal} Then run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init')}" again.`]];
+        else
+            steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
+        (0,print/* show */.W)([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
     }
     else if (workflow !== null) {
         await showSetUp(session, workflow, planCommit(project, paths, workflow, edits));
     }
-    (0,print/* show */.WU)(aboutUpgrades);
+    (0,print/* show */.W)(aboutUpgrades);
     if (settings.dryRun)
-        (0,print/* say */.cv)('This was a dry run. Nothing was written.');
+        (0,print/* say */.c)('This was a dry run. Nothing was written.');
 }
 async function openGitHub({ checkout, progress }, fallback) {
     try {
@@ -3089,7 +3093,7 @@ async function openGitHub({ checkout, progress }, fallback) {
     catch (error) {
         if (!(error instanceof errors/* UserError */.yo))
             throw error;
-        (0,print/* say */.cv)(`${error.message} Until then, init can only ${fallback}`);
+        (0,print/* say */.c)(`${error.message} Until then, init can only ${fallback}`);
         return null;
     }
 }
@@ -3104,26 +3108,22 @@ function rejectUnsupportedOptions(options) {
     if (options.workflow === 'false' && workflowOption !== undefined)
         throw new errors/* UserError */.yo(`The option --${workflowOption} concerns the workflow. Remove it or --no-workflow.`);
 }
-function withSshDefaults(session, project) {
-    const inventoryPath = (0,external_node_path_.join)(session.checkout.root, project.source.path);
-    return { ...session, io: withInventoryConfig(session.io, inventoryPath, session.settings.sshUser) };
-}
 function showDiscovery({ io, checkout }, project, workflowNames, blocks) {
     const confidential = new secrets_confidential/* Confidential */.F((0,invocation_io/* audienceOf */.O)(io)).add(project);
-    (0,print/* show */.WU)((0,code_reference/* withCodeReference */.T)(confidential.hide(blocks)));
+    (0,print/* show */.W)((0,code_reference/* withCodeReference */.T)(confidential.hide(blocks)));
     if (workflowNames === null || workflowNames === DEFAULT_NAMES)
         return;
     if (checkout.read(workflowNames.path) === null)
-        (0,print/* say */.cv)(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);
+        (0,print/* say */.c)(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);
 }
 async function confirmAndWrite(session, edits, lacksGitHub) {
     if (edits.length === 0)
-        return (0,print/* say */.cv)('No file needs to be written.');
+        return (0,print/* say */.c)('No file needs to be written.');
     const files = (0,lists/* formatList */.ki)(edits.map(({ path }) => path));
     const question = lacksGitHub ? `Write these files, without setting up GitHub: ${files}?` : 'Write these changes?';
     await requireConfirmation(session, question, !lacksGitHub, 'written');
     session.checkout.write(edits);
-    (0,print/* say */.cv)(`Wrote ${files}.`);
+    (0,print/* say */.c)(`Wrote ${files}.`);
 }
 
 
@@ -3163,7 +3163,6 @@ const PRIVATE = [
     'fe80::/10',
     '::1/128',
 ];
-const NO_MESH = { isHeadscale: false, loginServer: null, domain: null };
 function readMesh({ inventory, fleet }) {
     const textOf = (short) => {
         const found = inventory.resolve(fleet.clusters[0]?.servers[0] ?? '', _fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + short);
@@ -3175,7 +3174,7 @@ function readMesh({ inventory, fleet }) {
         domain: textOf('tailnet_domain')?.replace(/^\.+/, '') || null,
     };
 }
-function suggestNetwork(addresses, mesh = NO_MESH) {
+function suggestNetwork(addresses, mesh) {
     const domains = ['ts.net', ...(mesh.domain === null ? [] : [mesh.domain])];
     const isOnMesh = (address) => domains.some((each) => address.endsWith(`.${each}`)) || isWithin(TAILNET, address);
     if (addresses.some(isOnMesh))

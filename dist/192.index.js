@@ -1,8 +1,8 @@
-export const id = 246;
-export const ids = [246];
+export const id = 192;
+export const ids = [192];
 export const modules = {
 
-/***/ 74246:
+/***/ 44192:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -123,7 +123,9 @@ function listRunsWithGh(repository, logger) {
 
 // EXTERNAL MODULE: ./lib/workstation/paths.js
 var paths = __webpack_require__(48983);
-;// CONCATENATED MODULE: ./lib/workstation/inventory-path.js
+// EXTERNAL MODULE: ./lib/workstation/ssh-settings.js
+var ssh_settings = __webpack_require__(69107);
+;// CONCATENATED MODULE: ./lib/cli/inventory-path.js
 
 
 
@@ -183,7 +185,7 @@ function pathWithin(root, path) {
 
 // EXTERNAL MODULE: ./lib/terminal/prompt.js
 var terminal_prompt = __webpack_require__(81848);
-;// CONCATENATED MODULE: ./lib/workstation/passwords.js
+;// CONCATENATED MODULE: ./lib/cli/passwords.js
 
 
 
@@ -234,8 +236,6 @@ function readPasswordFile(path, source) {
     return { text: text.trim(), file: path };
 }
 
-// EXTERNAL MODULE: ./lib/workstation/ssh-settings.js
-var ssh_settings = __webpack_require__(69107);
 ;// CONCATENATED MODULE: ./lib/cli/front-end.js
 
 
@@ -367,6 +367,9 @@ class Checkout {
     git(...args) {
         return this.#output(args)?.trim() ?? null;
     }
+    listPaths(command, ...args) {
+        return this.git(command, '-z', ...args)?.match(/[^\0]+/g) ?? [];
+    }
     readAt(commit, path) {
         return this.#output(['cat-file', 'blob', `${commit}:${path}`]) ?? '';
     }
@@ -400,11 +403,6 @@ class Checkout {
     isIgnored(path) {
         return this.git('check-ignore', '--', path) !== null;
     }
-    ignoredAnsibleFiles() {
-        const patterns = ['**/ansible.cfg', '**/group_vars/**', '**/host_vars/**'].map((each) => `:(glob)${each}`);
-        const list = this.git('ls-files', '--others', '--ignored', '--exclude-standard', '-z', '--', ...patterns);
-        return list?.split('\0').filter((path) => path !== '') ?? [];
-    }
     originName() {
         const url = this.git('config', '--get', 'remote.origin.url') ?? '';
         const [, host = '', name] = REMOTE_URL.exec(url) ?? [];
@@ -414,9 +412,8 @@ class Checkout {
         return isGitHub ? name : `${host}/${name}`;
     }
     uncommitted() {
-        const edited = this.git('diff', '--name-only', '-z', 'HEAD', '--');
-        const added = this.git('ls-files', '--others', '--exclude-standard', '-z');
-        return new Set([edited, added].flatMap((list) => list?.split('\0') ?? []));
+        const edited = this.listPaths('diff', '--name-only', 'HEAD', '--');
+        return new Set([...edited, ...this.listPaths('ls-files', '--others', '--exclude-standard')]);
     }
     stat(path) {
         const isReachable = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path) === '.' || this.stat((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path))?.isDirectory();

@@ -17,8 +17,5 @@ import { selectForNodeOperation } from './invocation/select-clusters.js';
 export async function drain(request: CommandContext): Promise<RunReport> {
   const context = selectForNodeOperation(request);
   await checkSource(context);
-  return withClients(context, async (access) => {
-    const assessments = await access.assessAll();
-    return reconcileFleet(context, access, assessments);
-  });
+  return withClients(context, async (access) => reconcileFleet(context, access, await access.assessAll()));
 }

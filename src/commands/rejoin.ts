@@ -21,10 +21,7 @@ export async function rejoin(request: CommandContext): Promise<RunReport> {
   requireManagedServer(request);
   const context = { ...request, inputs: listClustersOfHost(request) };
   await checkSource(context);
-  return withClients(context, async (access) => {
-    const assessments = await access.assessAll();
-    return reconcileFleet(context, access, assessments);
-  });
+  return withClients(context, async (access) => reconcileFleet(context, access, await access.assessAll()));
 }
 
 function requireManagedServer({ fleets, settings }: CommandContext): void {

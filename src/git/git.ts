@@ -3,7 +3,7 @@ import { exec } from '@actions/exec';
 import { messageOf } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 
-type Environment = Readonly<Record<string, string | undefined>>;
+export type Environment = Readonly<Record<string, string | undefined>>;
 type GitSetting = readonly [name: string, value: string];
 
 export interface Git {

@@ -2,8 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { UserError } from '../messages/errors.js';
 import { option, optionNamed } from '../messages/option-names.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
+import type { Environment } from './git.js';
 
 export interface Location {
   /** The display name: `owner/name`, a URL or a path. */

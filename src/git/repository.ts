@@ -11,6 +11,7 @@ import { removeDirectory } from '../system/remove-directory.js';
 import { findInClone } from './commit-place.js';
 import { type RetryOptions, rethrowFetchError, retryFetch } from './fetch.js';
 import { type FileEntry, linesOf, parseTree, readWorkTreeEntry } from './file-entries.js';
+import type { Environment } from './git.js';
 import { createGit, type Git } from './git.js';
 import { type Location, locate, serverUrl } from './location.js';
 import { branchName, branchRef, fleetBranchRef } from './refs.js';
@@ -107,7 +108,7 @@ export interface RepositoryOptions extends RetryOptions {
   /** Sent only to the GitHub server. */
   readonly token: string | null;
   /** Used to locate the repository and to run git. */
-  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly environment: Environment;
   /** Creates a temporary directory for fetched data. `close` removes it. */
   readonly makeFolder: () => string;
   readonly mask: (secret: string) => void;

@@ -31,8 +31,6 @@ export interface Fleets extends Pick<Commits, 'newerCommits'> {
   readonly movedBase: MovedBase | null;
   /** All inventory files are identical in the base and the head. */
   readonly sameInventory: boolean;
-  /** The inventory and variables files that differ between the base and the head. Empty without a base. */
-  readonly changedFiles: readonly string[];
   /** Lists the inventory and variables files that differ between the head and the working tree, if there is one. */
   readonly uncommitted: () => Promise<readonly string[]>;
   /** The head's inventory, for the explain command. Null if there is none. */
@@ -93,7 +91,6 @@ export async function readFleets(
     changedFilesAt: async (one, other) =>
       listEditedFiles(await reader.readEarlierCommit(one), other ? await reader.readEarlierCommit(other) : atHead),
     sameInventory: atBase !== null && changed.length === 0,
-    changedFiles: changed,
     uncommitted: () => listUncommittedFiles(repository, reader, atHead, settings),
     testMerge,
     movedBase,

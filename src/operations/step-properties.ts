@@ -19,60 +19,60 @@ export interface StepProperties<A extends Action = Action> {
    */
   readonly phase: 'files' | 'cleanup' | 'records' | 'drain' | 'change';
   /** What it takes out of service: the node's `pods`, the k3s `service`, the etcd `member` or the `node` object. */
-  readonly disrupts: 'pods' | 'service' | 'member' | 'node' | null;
+  readonly disrupts?: 'pods' | 'service' | 'member' | 'node';
   /**
    * Its part in a change of role or membership. It `prepares` a role, waits while a member `joins`, `removes` a member
    * or a Node, `confirms` a removal, `discards` a member's datastore or `resets` the member list.
    */
-  readonly membership: 'prepares' | 'joins' | 'removes' | 'confirms' | 'discards' | 'resets' | null;
+  readonly membership?: 'prepares' | 'joins' | 'removes' | 'confirms' | 'discards' | 'resets';
   /** What it does to the k3s service. */
-  readonly service: 'starts' | 'stops' | 'restarts' | 'awaits' | null;
+  readonly service?: 'starts' | 'stops' | 'restarts' | 'awaits';
 }
 
 const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
-  'install-guards': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
-  'write-join-url': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
-  'write-tls-sans': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
-  'protect-secrets': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
-  'clean-agent': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
-  'write-role': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  'write-identity': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
-  'prepare-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'prepares', service: null },
-  'start-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: 'starts' },
-  'stop-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'stops' },
-  'restart-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'restarts' },
-  'set-datastore-aside': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'discards', service: null },
-  'carry-volumes': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  'purge-keys': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  'remove-guards': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  'mark-recovery': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  'unmark-recovery': { runsOn: 'host', phase: 'records', disrupts: null, membership: null, service: null },
-  'record-recovery': { runsOn: 'host', phase: 'records', disrupts: null, membership: null, service: null },
-  'back-up-datastore': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  'reset-cluster': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'resets', service: null },
-  'undo-reset': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  snapshot: { runsOn: 'cluster', phase: 'records', disrupts: null, membership: null, service: null },
-  drain: { runsOn: 'cluster', phase: 'drain', disrupts: 'pods', membership: null, service: null },
-  'record-node': { runsOn: 'cluster', phase: 'drain', disrupts: null, membership: null, service: null },
-  'take-out': { runsOn: 'cluster', phase: 'change', disrupts: 'pods', membership: null, service: null },
-  'take-back': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  uncordon: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'await-workloads': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'remove-member': { runsOn: 'cluster', phase: 'change', disrupts: 'member', membership: 'removes', service: null },
-  'confirm-removed': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: 'confirms', service: null },
-  'cancel-removal': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'delete-node': { runsOn: 'cluster', phase: 'change', disrupts: 'node', membership: 'removes', service: null },
-  'await-voter': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: 'joins', service: 'awaits' },
-  'await-ready': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: 'awaits' },
-  settle: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'sync-labels': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'sync-taints': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'reset-node-password': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'clean-node': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-  'run-command': { runsOn: 'runner', phase: 'change', disrupts: 'service', membership: null, service: 'restarts' },
-  'await-deadline': { runsOn: 'runner', phase: 'change', disrupts: null, membership: null, service: null },
-  'record-maintenance': { runsOn: 'runner', phase: 'records', disrupts: null, membership: null, service: null },
-  'end-maintenance': { runsOn: 'runner', phase: 'records', disrupts: null, membership: null, service: null },
+  'install-guards': { runsOn: 'host', phase: 'files' },
+  'write-join-url': { runsOn: 'host', phase: 'files' },
+  'write-tls-sans': { runsOn: 'host', phase: 'cleanup' },
+  'protect-secrets': { runsOn: 'host', phase: 'files' },
+  'clean-agent': { runsOn: 'host', phase: 'cleanup' },
+  'write-role': { runsOn: 'host', phase: 'change' },
+  'write-identity': { runsOn: 'host', phase: 'cleanup' },
+  'prepare-service': { runsOn: 'host', phase: 'change', membership: 'prepares' },
+  'start-service': { runsOn: 'host', phase: 'change', service: 'starts' },
+  'stop-service': { runsOn: 'host', phase: 'change', disrupts: 'service', service: 'stops' },
+  'restart-service': { runsOn: 'host', phase: 'change', disrupts: 'service', service: 'restarts' },
+  'set-datastore-aside': { runsOn: 'host', phase: 'change', membership: 'discards' },
+  'carry-volumes': { runsOn: 'host', phase: 'change' },
+  'purge-keys': { runsOn: 'host', phase: 'change' },
+  'remove-guards': { runsOn: 'host', phase: 'change' },
+  'mark-recovery': { runsOn: 'host', phase: 'change' },
+  'unmark-recovery': { runsOn: 'host', phase: 'records' },
+  'record-recovery': { runsOn: 'host', phase: 'records' },
+  'back-up-datastore': { runsOn: 'host', phase: 'change' },
+  'reset-cluster': { runsOn: 'host', phase: 'change', membership: 'resets' },
+  'undo-reset': { runsOn: 'host', phase: 'change' },
+  snapshot: { runsOn: 'cluster', phase: 'records' },
+  drain: { runsOn: 'cluster', phase: 'drain', disrupts: 'pods' },
+  'record-node': { runsOn: 'cluster', phase: 'drain' },
+  'take-out': { runsOn: 'cluster', phase: 'change', disrupts: 'pods' },
+  'take-back': { runsOn: 'cluster', phase: 'change' },
+  uncordon: { runsOn: 'cluster', phase: 'change' },
+  'await-workloads': { runsOn: 'cluster', phase: 'change' },
+  'remove-member': { runsOn: 'cluster', phase: 'change', disrupts: 'member', membership: 'removes' },
+  'confirm-removed': { runsOn: 'cluster', phase: 'change', membership: 'confirms' },
+  'cancel-removal': { runsOn: 'cluster', phase: 'change' },
+  'delete-node': { runsOn: 'cluster', phase: 'change', disrupts: 'node', membership: 'removes' },
+  'await-voter': { runsOn: 'cluster', phase: 'change', membership: 'joins', service: 'awaits' },
+  'await-ready': { runsOn: 'cluster', phase: 'change', service: 'awaits' },
+  settle: { runsOn: 'cluster', phase: 'change' },
+  'sync-labels': { runsOn: 'cluster', phase: 'change' },
+  'sync-taints': { runsOn: 'cluster', phase: 'change' },
+  'reset-node-password': { runsOn: 'cluster', phase: 'change' },
+  'clean-node': { runsOn: 'cluster', phase: 'change' },
+  'run-command': { runsOn: 'runner', phase: 'change', disrupts: 'service', service: 'restarts' },
+  'await-deadline': { runsOn: 'runner', phase: 'change' },
+  'record-maintenance': { runsOn: 'runner', phase: 'records' },
+  'end-maintenance': { runsOn: 'runner', phase: 'records' },
 };
 
 /** Builds a test for the steps whose property has one of these values. */

@@ -4,10 +4,11 @@
 // red. The merge of the revert is refused too, because only the operator may downgrade n2. But that downgrade needs the
 // revert, so its check is green.
 
-import { isOlderThan, versionsDiffer } from '../fleet/k3s-version.js';
+import { isOlderThan } from '../fleet/k3s-version.js';
 import { isBlocked } from '../preflight/check.js';
 import type { Intent } from '../state/cluster-state.js';
 import { listMarked, type StateRecord } from '../state/state-record.js';
+import { isAmong } from '../state/upgrade/progress.js';
 import { namesOf } from '../text/lists.js';
 import { planApplyAndUpgrade } from './apply-and-upgrade.js';
 import type { PlanInput } from './inputs/plan-inputs.js';
@@ -89,13 +90,12 @@ function mayBeRepair({ desired, changes }: PlanInput, record: StateRecord): bool
   const { versionChanges = [] } = desired.cluster;
   // Any variable may be what a blocked host lacks, such as its sudo password or its directory.
   if (repairsHost || (versionChanges.length === 0 && listMarked(record, 'blocked').length > 0)) return true;
-  const isAmong = (version: string, releases: readonly string[]): boolean =>
-    releases.some((each) => !versionsDiffer(each, version));
-  const running = [...new Set([...record.nodes.values()].flatMap(({ release }) => release ?? []))];
+  const runs = (version: string): boolean =>
+    [...record.nodes.values()].some(({ release }) => isAmong(version, release));
   return versionChanges.some(({ from, to }) => {
     if (from === null || to === null) return false;
-    if (isOlderThan(to, from)) return isAmong(to, running) || !isAmong(to, record.halted?.split(', ') ?? []);
+    if (isOlderThan(to, from)) return runs(to) || !isAmong(to, record.halted);
     // This takes back a revert that the servers' datastores could not follow.
-    return isAmong(to, running);
+    return runs(to);
   });
 }

@@ -112,8 +112,7 @@ export class Facts {
 
   /** A server has answered that no apply is on record. A record that could not be read may well exist. */
   get isKnownUnadopted(): boolean {
-    const { servers } = this.state.observed;
-    return !this.isAdopted && this.members.apiServers.some(({ name }) => servers.get(name)?.record.kind === 'known');
+    return !this.isAdopted && this.members.isRecordKnown;
   }
 }
 

@@ -172,7 +172,7 @@ export class HostFacts {
     const { isSqlite, identity } = this.#members;
     // While the cluster does not respond, any host that does not run an agent may be its server.
     if (identity === null) return this.runningRole !== 'agent';
-    return isSqlite && this.#servesApi;
+    return isSqlite && this.servesApi;
   }
 
   /**
@@ -265,12 +265,12 @@ export class HostFacts {
   /** The host's own API server responds for the managed cluster, and is ready. */
   get isApiReady(): boolean {
     const server = this.#state.observed.servers.get(this.name);
-    return server !== undefined && this.#servesApi && valueOr(server.ready, false);
+    return server !== undefined && this.servesApi && valueOr(server.ready, false);
   }
 
   /** The host's own API server responds for the managed cluster. */
-  get #servesApi(): boolean {
-    return this.#members.apiServers.some(({ name }) => name === this.name);
+  get servesApi(): boolean {
+    return this.#members.servesApi(this.name);
   }
 
   /**

@@ -46,9 +46,8 @@ export interface RecordedState extends StateRecord {
 
 /** Null unless the API has shown both the Nodes and the apply record, or that there is none. */
 export function recordState(facts: Facts, hasBlocker: (host: HostFacts) => boolean): StateRecord | null {
-  const { apiServers, nodes, record } = facts.members;
-  const isRead = apiServers.some(({ name }) => facts.state.observed.servers.get(name)?.record.kind === 'known');
-  if (nodes === null || !isRead) return null;
+  const { nodes, record, isRecordKnown } = facts.members;
+  if (nodes === null || !isRecordKnown) return null;
   const { maintenance, wayBack, haltedUpgrade } = record ?? {};
   return {
     applied: record?.commit ?? null,

@@ -39,7 +39,7 @@ function isCoveredByClusterProblem(facts: Facts, { quorum }: ClusterReadings, ho
   // A flag such as `disable-etcd` makes a server run only a part of its role.
   const isPartialServer = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
   const isInDiagnosedOutage = listOutageCauses(facts).length > 0 && host.isUp('server');
-  const isRecoveryUnresolved = recoveries.pending.length > 0 || recoveries.unconfirmedFiles.length > 0;
+  const isRecoveryUnresolved = recoveries.isUnfinished || recoveries.unconfirmedFiles.length > 0;
   return (
     awaitsQuorum ||
     listsNoServer(facts) ||

@@ -72,11 +72,10 @@ function readNewestSnapshot(servers: readonly HostFacts[], evidence: StatusEvide
 }
 
 function readLastApplied({ members, state }: Facts): ClusterReadings['lastApplied'] {
-  const { record, apiServers } = members;
+  const { record, isRecordKnown } = members;
   const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
   if (record !== null) return { state: 'found', commit: record.commit, repository: record.repository, relation };
-  const isRead = apiServers.some(({ name }) => state.observed.servers.get(name)?.record.kind === 'known');
-  return { state: isRead ? 'none' : 'unknown' };
+  return { state: isRecordKnown ? 'none' : 'unknown' };
 }
 
 function readLock(facts: Facts, { lock, now }: StatusEvidence): ClusterReadings['lock'] {

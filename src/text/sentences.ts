@@ -1,6 +1,6 @@
 /** `1 step`, `2 steps`. */
-export function count(number: number, one: string, many = `${one}s`): string {
-  return `${number} ${number === 1 ? one : many}`;
+export function count(number: number, noun: string): string {
+  return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
 
 /** Adds a full stop if the text has no closing punctuation. Text from a host or a library may already have some. */

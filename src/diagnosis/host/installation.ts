@@ -102,14 +102,14 @@ function describeAgentInstallation(facts: Facts, host: HostFacts): string | null
 
   // An ordinary run points the agent at the first server, whatever runs there. Some tools also run on every server.
   const neededServers = toolOf(host.host).addsWithFullRun ? cluster.servers : [cluster.bootstrap ?? workingServer.name];
-  const downServers = neededServers.filter((name) => !members.apiServers.some((server) => server.name === name));
+  const downServers = neededServers.filter((name) => !members.servesApi(name));
   const declaredUrl = host.host.joinUrlFile ?? '';
   const isDeclaredUrlUsable = !joinUrls.isDead(declaredUrl) && joinUrls.targetOf(declaredUrl)?.answersSsh !== false;
   if (downServers.length === 0 && isDeclaredUrlUsable) return addAgents([host.host]);
 
   // A first server that answers SSH can be repaired, and may be serving a second cluster, so it is not bypassed.
   const canRepairFirstServer = downServers.some((name) => name === cluster.bootstrap && facts.host(name)?.answersSsh);
-  if (canRepairFirstServer || members.recoveries.pending.length > 0) return null;
+  if (canRepairFirstServer || members.recoveries.isUnfinished) return null;
 
   // Otherwise, the tool can be told to join the agent through a working server.
   const url = joinUrls.desiredFor(host);

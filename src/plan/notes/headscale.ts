@@ -22,7 +22,7 @@ export function headscaleNotes(facts: Facts): readonly Note[] {
   }
 
   // `findManualUpgrade` needs the Node's version, which an offline plan lacks. The base commit's stands in for it.
-  const declared = host.host.k3sVersion?.text ?? '';
+  const declared = host.declaredVersion;
   const running = host.node?.version ?? (observed.isLive ? null : host.entry.before?.k3sVersion?.text);
   if (!isOlderThan(running ?? '', declared))
     return headscaleServer(facts).map((found) => findingToNotice('hosts-headscale', found));

@@ -80,7 +80,7 @@ export function mayKeepEndpoint(facts: Facts, { host, entry, current }: HostFact
 function droppedEndpointNotes(facts: Facts): readonly Note[] {
   const affected = facts.hosts.filter((host) => mayKeepEndpoint(facts, host));
   return [...Map.groupBy(affected, ({ current }) => current?.joinUrl)].map(([url, group]) => {
-    const hosts = group.map(({ name }) => name);
+    const hosts = namesOf(group);
     const message = `The committed inventory no longer declares ${url}, and this plan assumes that it is gone. If it still answers, it is kept as the join URL of ${hosts.join(', ')}. A dry run shows which applies.`;
     return { code: 'join-url', message, hosts };
   });

@@ -119,9 +119,7 @@ function keyRotationNotes({ desired }: ClusterState, hosts: readonly HostFacts[]
   if (desired.cluster.isEnabled !== true || desired.cluster.servers.length <= 1) return [];
   return noteOn(
     'key-rotation',
-    hosts.filter(
-      (each) => each.host.bootstrap && each.runsUnderSystemd && comparesKeysOnDisk(each.node?.version ?? ''),
-    ),
+    hosts.filter((each) => each.host.bootstrap && each.runsUnderSystemd && comparesKeysOnDisk(each.nodeVersion)),
     (names) =>
       `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`,
   );

@@ -49,7 +49,7 @@ export function recordWith(
 /** The responses once the server on `host` has stopped answering. */
 export function withoutServer({ members, state }: Facts, host: HostFacts, responses: ApiResponses): ApiResponses {
   // The only server's answers are kept, because that server restarts with the same cluster state, except in a recovery.
-  const servesSqlite = members.isSqlite && members.apiServers.some(({ name }) => name === host.name);
+  const servesSqlite = members.isSqlite && members.servesApi(host.name);
   const isOnlyServer = responses.size === 1 || servesSqlite;
   if (isOnlyServer && members.isApiUp && state.intent.recovery === undefined) return responses;
   return new Map([...responses].filter(([name]) => name !== host.name));

@@ -20,7 +20,7 @@ export function adviseAfterFailure(facts: Facts, request: RecoveryRequest, { act
       `The recovery is abandoned, but not every server has started. For the next step, run ${quoteCommands(STATUS)}.`,
     ];
   // A rewind saves its snapshot before it marks any host, so there is nothing to abandon yet.
-  if (action === 'snapshot' && isAboutToRewind(facts) && facts.members.recoveries.pending.length === 0)
+  if (action === 'snapshot' && isAboutToRewind(facts) && !facts.members.recoveries.isUnfinished)
     return [RETRY, 'If no snapshot can be saved, first stop k3s on every server.'];
   // The marker is the first write to each server, so a failed disk shows here.
   const survivor = facts.host(facts.state.intent.host ?? '');

@@ -17,7 +17,7 @@ import { describeDisruption, findDifferingFlags, isAboutToRewind } from './rewin
 
 /** Reports the servers that an earlier recovery left behind. */
 export function supersededNotes(facts: Facts): readonly Note[] {
-  if (facts.members.recoveries.pending.length > 0) return [];
+  if (facts.members.recoveries.isUnfinished) return [];
   const hosts = namesOf(facts.hosts.filter((host) => host.isSuperseded && host.member === 'none'));
   if (hosts.length === 0) return [];
   const message = `${describeSuperseded(facts, hosts)} To fence such servers and set their datastores aside, run ${commandFor('apply')}.`;

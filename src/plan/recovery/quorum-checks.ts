@@ -27,7 +27,7 @@ import { type ResetCheck, refuseReset } from './refusals.js';
 /** Refuses if the cluster's API responds, if another cluster's does, or if etcd has quorum without an API. */
 export const checkNoQuorum: ResetCheck = (facts, survivor, request) => {
   const { members, hosts } = facts;
-  const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
+  const serving = hosts.filter(({ name }) => members.servesApi(name));
   if (serving.length > 0 && !request.rewinds) return refuseWorkingCluster(facts, survivor, request, serving);
   const foreign = hosts.filter(
     ({ name }) => members.recoveries.oldServers.has(name) || members.servesForeignCluster(name),
@@ -43,7 +43,7 @@ function refuseWorkingCluster(
   serving: readonly HostFacts[],
 ): readonly Refusal[] {
   const cause = `${facts.state.desired.cluster.name} has quorum: its API responds on ${listOf(serving)}.`;
-  if (facts.members.recoveries.pending.length > 0) {
+  if (facts.members.recoveries.isUnfinished) {
     const abandon = abandonRecoveryCommand(facts, survivor.name);
     return refuseReset('has-quorum', serving, `${cause} To keep that cluster, run:`, abandon);
   }
@@ -117,7 +117,7 @@ export const checkNotRestorable: ResetCheck = (facts, survivor, request) => {
   if (intact.every((host) => host.recovery.marker !== null)) return [];
 
   const cause = `Starting k3s on ${listOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${memberCount} servers.`;
-  if (facts.members.recoveries.pending.length > 0) {
+  if (facts.members.recoveries.isUnfinished) {
     const text = `${cause} To start the servers that this recovery stopped, run:`;
     return refuseReset('quorum-restorable', stopped, text, abandonRecoveryCommand(facts, survivor.name));
   }

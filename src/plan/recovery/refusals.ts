@@ -49,7 +49,7 @@ export function offerPowerOff(
 
 /** For refusals that may need another survivor. No other recovery can begin until a pending one is given up. */
 export function offerAbandonment(facts: Facts, survivor: HostFacts, refusals: readonly Refusal[]): readonly Refusal[] {
-  const isPending = facts.members.recoveries.pending.length > 0;
+  const isPending = facts.members.recoveries.isUnfinished;
   const exit = isPending ? [abandonRecoveryCommand(facts, survivor.name)] : [];
   const advice = isPending ? ` To give up this recovery first, run ${quoteCommands(...exit)}.` : '';
   return addFallback(appendText(refusals, advice), ...exit, STATUS);

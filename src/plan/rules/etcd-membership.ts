@@ -175,7 +175,7 @@ const requireReplacementFirst: SafetyRule = (facts, host) => {
   if (!host.isHealthyVoter || host.needsRejoin) return null;
   const missing = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember);
   if (missing[0] === undefined) return null;
-  const names = missing.map(({ name }) => name).join(', ');
+  const names = namesOf(missing).join(', ');
   const cause = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined.`;
   return refuseBecauseOf(facts, 'pending-change', host, cause, missing[0]);
 };

@@ -124,7 +124,7 @@ const checkSqliteMove: HostCheck = ({ sqliteServer: owner, state }, host) => {
 
 /** Older k3s releases do not reliably track members that leave and rejoin, or lack `etcd-snapshot --etcd-server`. */
 export const versionBlocker: HostCheck = (_facts, host) => {
-  const version = host.node?.version ?? '';
+  const version = host.nodeVersion;
   if (!isOlderThan(version, OLDEST_SUPPORTED)) return null;
   const message = `${host.name} runs k3s ${version}, but role changes require ${OLDEST_SUPPORTED} or later. Upgrade k3s first, from a separate commit that changes no role.`;
   return refuse('old-k3s', host, message);

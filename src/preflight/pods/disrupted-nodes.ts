@@ -36,7 +36,7 @@ export function listDisruptedNodes(
   const nodeChangeIndexes = steps.flatMap((step, index) => (toNodeChange(facts, step) === null ? [] : index));
   const notReady = facts.hosts.filter(({ node }) => node?.ready === false);
   const startsNewRelease = (step: Step): boolean =>
-    'version' in step && servers.every(({ node }) => versionsDiffer(node?.version ?? '', step.version ?? ''));
+    'version' in step && servers.every((host) => versionsDiffer(host.nodeVersion, step.version ?? ''));
 
   const disrupted = changing.filter((host) => host.node !== null && plan.has(host, displacesPods));
   return disrupted.map((host) => {

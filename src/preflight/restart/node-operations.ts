@@ -27,10 +27,8 @@ function checkUpgrade(scope: Scope): readonly CheckResult[] {
 }
 
 function checkPath({ facts }: Scope, upgraded: HostFacts): readonly CheckResult[] {
-  const { name, host, node } = upgraded;
+  const { name, host, nodeVersion: from, declaredVersion: to } = upgraded;
   const result = createResultBuilder('upgrade-path');
-  const from = node?.version ?? '';
-  const to = host.k3sVersion?.text ?? '';
   if (parseK3sVersion(from) === null)
     return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
   const faults = [...findUpgradeFaults(facts, upgraded), ...findPeerFaults(facts, upgraded)];

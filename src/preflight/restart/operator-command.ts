@@ -58,7 +58,7 @@ function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): re
     command.roles.some((role) => /\bgithub_runner_cluster$/.test(role));
   const names = hosts
     .filter(({ host, runsUnderSystemd }) => runsUnderSystemd && installs(host))
-    .filter(({ host, node }) => isOlderThan(node?.version ?? '', host.k3sVersion?.text ?? ''))
+    .filter((host) => isOlderThan(host.nodeVersion, host.declaredVersion))
     .map(({ name }) => name);
   if (names.length === 0) return [];
   const evidence =

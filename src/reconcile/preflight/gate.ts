@@ -60,7 +60,7 @@ export class PreflightGate {
 
   /** Runs the checks for the plan in `scope`, unless their earlier results still hold. */
   async check(scope: Scope): Promise<void> {
-    const changingHosts = new Set(scope.changing.map(({ name }) => name));
+    const changingHosts = new Set(namesOf(scope.changing));
     const followsServerRestart = scope.restartedServers.length > 0;
     const drainedReplacements = listDrainedReplacements(scope);
     const earlier = this.#checked;

@@ -73,7 +73,7 @@ async function inspectWorkingCluster(
   clients: Clients,
 ): Promise<RecoveryEvidence> {
   const inspected = await inspectHosts(facts, options, clients);
-  const members = facts.members.all.map(({ name }) => name);
+  const members = namesOf(facts.members.all);
   const datastores = new Map<string, Known<SourceEvidence>>();
   for (const [name, found] of inspected.datastores)
     datastores.set(name, found.kind === 'known' ? known({ ...found.value, members }) : found);

@@ -21,7 +21,7 @@ export async function inspectDatabases(
   clients: Clients,
 ): Promise<Pick<StatusEvidence, 'datastores' | 'unlistedMajority' | 'routeToApi'>> {
   const isOutage = !facts.members.isApiUp;
-  if (!isOutage || facts.members.recoveries.pending.length > 0) return { datastores };
+  if (!isOutage || facts.members.recoveries.isUnfinished) return { datastores };
   const marked = new Map(datastores);
   const databases = await hostLimit(clients).map(estimateMembership(facts).certain, async ({ name, host }) => {
     const probe = datastores.get(name);

@@ -73,10 +73,10 @@ export function outsideTable(markdown: string): string {
 }
 
 /** Escapes invisible characters but keeps line breaks, for plain-text fields such as annotations. */
-export function escapePlainText(text: string, limit = SENTENCE_LIMIT): string {
-  return clip(text, limit)
+export function escapePlainText(text: string): string {
+  return clip(text, SENTENCE_LIMIT)
     .split(/\r?\n/)
-    .map((line) => escapeInvisible(line, limit))
+    .map((line) => escapeInvisible(line, SENTENCE_LIMIT))
     .join('\n');
 }
 

@@ -40,6 +40,8 @@ export class Members {
   readonly nodes: ReadonlyMap<string, NodeObservation> | null;
   /** Null if the cluster has no apply record, or if no server returned it. */
   readonly record: LastAppliedRecord | null;
+  /** A server has returned the apply record, or has answered that there is none. */
+  readonly isRecordKnown: boolean;
   /** The managed cluster's datastore, whatever stale files other hosts have; null if no host shows it. */
   readonly datastore: Datastore | null;
   readonly recoveries: RecoveryHistory;
@@ -67,6 +69,7 @@ export class Members {
     this.all = firstKnown(responses.map(({ members }) => members)) ?? [];
     this.nodes = firstKnown(responses.map(({ nodes }) => nodes));
     this.record = firstKnown(responses.map(({ record }) => record));
+    this.isRecordKnown = responses.some(({ record }) => record.kind === 'known');
     this.untrustedReason = this.isSqlite || managed === null ? null : this.#checkMemberList(responses);
   }
 
@@ -121,6 +124,10 @@ export class Members {
 
   get hasQuorum(): boolean {
     return this.voters.length > 0 && this.healthyVoters.length >= quorumOf(this.voters.length);
+  }
+
+  servesApi(name: string): boolean {
+    return this.apiServers.some((server) => server.name === name);
   }
 
   servesForeignCluster(name: string): boolean {

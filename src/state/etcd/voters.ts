@@ -76,7 +76,7 @@ export function isForeign(facts: Facts, host: HostFacts): boolean {
 function hasForeignCa({ members, hosts }: Facts, host: HostFacts): boolean {
   const hasRecordedIdentity = ({ current }: HostFacts): boolean => current?.clusterId != null;
   const isKnownServer = (other: HostFacts): boolean => {
-    if (members.isApiUp) return members.apiServers.some(({ name }) => name === other.name);
+    if (members.isApiUp) return members.servesApi(other.name);
     // In an outage, the servers with a recorded identity count, but only against a host that has none.
     if (hasRecordedIdentity(host)) return false;
     return other.hasEtcdDatastore && other.runningRole !== 'agent' && hasRecordedIdentity(other);
@@ -89,7 +89,7 @@ function hasForeignIdentity({ members, hosts }: Facts, host: HostFacts): boolean
   const recorded = host.current?.clusterId ?? null;
   if (recorded === null) return false;
   if (members.isApiUp) {
-    return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
+    return recorded !== members.identity && !members.servesApi(host.name);
   }
   // In an outage, an identity is foreign if more servers have recorded another. An agent may have the file of another
   // cluster, so it does not count.

@@ -20,7 +20,7 @@ export function inferApiPort({ hosts, members, state: { desired, observed } }: J
   const answering = [...(observed.endpoints ?? [])].filter(([, { answers }]) => valueOr(answers, false));
   if (portsIn(answering.map(([url]) => url)).includes(declared)) return declared;
 
-  const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
+  const serving = hosts.filter(({ name }) => members.servesApi(name));
   const servers = serving.length > 0 ? serving : hosts.filter((host) => host.hasServerData);
   const [listening] = servers.flatMap(({ current }) => current?.apiPort ?? []);
   if (listening !== undefined) return listening;

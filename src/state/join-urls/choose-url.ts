@@ -53,7 +53,7 @@ function hasUsableFixedUrl(situation: Situation): boolean {
   if (host.host.serverUrl === null && !isEndpoint) return false;
 
   // During a recovery, such a URL may lead to a lost server or to the old cluster.
-  const isRecovering = members.recoveries.pending.length > 0;
+  const isRecovering = members.recoveries.isUnfinished;
   // A URL that the inventory sets is the operator's to correct, but a recovery cannot stop for that after its reset.
   if (situation.isNameRejected && (isRecovering || !host.host.joinAddressVariable)) return false;
   if (target === undefined) {
@@ -111,7 +111,7 @@ function isDown(situation: Situation, server: HostFacts): boolean {
 /** An agent that has not joined may know no other server, and k3s then retries its URL indefinitely. */
 function dependsOnJoinUrl({ host, members }: Situation): boolean {
   const isAgent = host.desiredRole === 'agent' && !host.isMember;
-  return isAgent && members.nodes !== null && members.recoveries.pending.length === 0 && !host.isInService;
+  return isAgent && members.nodes !== null && !members.recoveries.isUnfinished && !host.isInService;
 }
 
 /** The server does not work, and this run is not bringing it back. */

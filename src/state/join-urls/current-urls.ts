@@ -229,7 +229,7 @@ export class JoinUrls {
     const currentTarget = this.#joinTarget(host);
     const declaredTarget = this.targetOf(declared);
     const isNameRejected = mustJoinAsServer(host) && this.#certificate.has(declared) === false;
-    const isRejectedInRecovery = isNameRejected && this.#members.recoveries.pending.length > 0;
+    const isRejectedInRecovery = isNameRejected && this.#members.recoveries.isUnfinished;
     const choice = chooseJoinUrl({
       hosts: this.#hosts,
       members: this.#members,
@@ -269,7 +269,7 @@ export class JoinUrls {
     if (mustJoinAsServer(host)) {
       // k3s-ansible declares the first server's SSH address, which the certificate lacks right after that server has
       // changed. Any other declared address is replaced only if a recovery would fail with it.
-      const isRecovering = this.#members.recoveries.pending.length > 0;
+      const isRecovering = this.#members.recoveries.isUnfinished;
       return hasOnlySshAddress(server.host) || (isRecovering && isInCertificate === false);
     }
     if (!isAssumed) return false;
@@ -292,7 +292,7 @@ export class JoinUrls {
 
   /** The URLs that a server may keep or get, if the certificate turns out to have their names. */
   listUnverified(): readonly string[] {
-    const isRecovering = this.#members.recoveries.pending.length > 0;
+    const isRecovering = this.#members.recoveries.isUnfinished;
     const servers = this.#hosts.filter(({ desiredRole, current }) => desiredRole === 'server' && current !== null);
     const urls = servers.flatMap((host) => [host.current?.joinUrl ?? '', this.#declaredFor(host)]);
     return [...new Set(urls)].filter((url) => {

@@ -78,6 +78,10 @@ export class RecoveryHistory {
     }));
   }
 
+  get isUnfinished(): boolean {
+    return this.pending.length > 0;
+  }
+
   /** A recovery has restored a snapshot and has not ended, so the last-applied record may still be the snapshot's. */
   get isRestoreUnfinished(): boolean {
     return this.pending.some(({ id, snapshot }) => id === this.lastReset?.id && snapshot !== null);

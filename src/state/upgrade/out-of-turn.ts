@@ -23,7 +23,7 @@ interface ClusterFacts {
 export const serverVersions = memoize(({ state, members }: ClusterFacts): ReadonlyMap<string, string> => {
   const servers = state.desired.hosts.filter(({ host, leaving }) => {
     const staysVoter = host.role === 'server' && !leaving && members.stateOf(host) === 'voter';
-    return staysVoter || members.apiServers.some(({ name }) => name === host.name);
+    return staysVoter || members.servesApi(host.name);
   });
   return new Map(servers.map(({ host }) => [host.name, members.nodes?.get(host.nodeName ?? '')?.version ?? '']));
 });

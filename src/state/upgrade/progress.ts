@@ -70,7 +70,7 @@ export function listReleases(target: string | null | undefined): readonly string
 }
 
 /** Whether a version is one of those that the cluster has stored, however either is spelt. */
-function isAmong(version: string, target: string | null | undefined): boolean {
+export function isAmong(version: string, target: string | null | undefined): boolean {
   return listReleases(target).some((each) => !versionsDiffer(each, version));
 }
 

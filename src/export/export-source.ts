@@ -6,7 +6,6 @@ import { listInventory } from './ansible.js';
 import { contribution, formatExport, hostsIn, type Listing } from './listing.js';
 import type { Sources } from './sources.js';
 
-/** The export file of one plugin or script. */
 export interface Export extends FileEdit {
   /** What Ansible listed, including the variables that the file omits. */
   readonly listing: Listing;

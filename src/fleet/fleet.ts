@@ -249,12 +249,10 @@ export interface SshOption {
   readonly value: string;
 }
 
-/** The command that reaches the host's Docker Engine. */
 export function dockerCommand({ dockerContext }: Host): readonly string[] {
   return ['docker', ...(dockerContext ? ['--context', dockerContext] : [])];
 }
 
-/** The hosts of every cluster. */
 export function allHosts({ clusters }: Fleet): readonly Host[] {
   return clusters.flatMap(({ hosts }) => hosts);
 }

@@ -158,7 +158,6 @@ export function hasControlCharacter(text: string): boolean {
   return /[\p{Cc}\u2028\u2029]/u.test(text);
 }
 
-/** Formats a variable's value, or a part of it, for a message. */
 export function quoteFrom(variable: Variable | null, part: Value): string {
   return variable?.isConfidential ? NOT_SHOWN : show(part);
 }

@@ -159,7 +159,6 @@ function findFleetRef(event: string, ref: string, payload: Payload, inputs: Even
   return branch === null ? null : branchRef(branch);
 }
 
-/** The context of a run outside a workflow. */
 export function localRun(inputs: EventInputs): RunContext {
   const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
   const contactsHosts = needsHosts(COMMANDS[mode], inputs.observe);
@@ -271,7 +270,6 @@ function findEventCommit(
   return sha;
 }
 
-/** Whether the fleet repository is the workflow's own. */
 function readsOwnRepository(env: Environment, { repository }: EventInputs): boolean {
   if (repository === null) return true;
   // GitHub repository names are case-insensitive.

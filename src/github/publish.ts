@@ -28,7 +28,6 @@ import { recordPlan } from './reviewed-plan.js';
 export interface Destinations {
   /** Null if check runs are disabled or unavailable. */
   readonly checkRun: CheckRun | null;
-  /** The number of the pull request that is planned. */
   readonly pullRequest?: number | undefined;
   /** Set if the run leaves state records: their text. */
   readonly stateRecords?: string | undefined;

@@ -152,7 +152,6 @@ export class Checkout {
     }
   }
 
-  /** Calls `work` with each edit and the path of its temporary file. */
   #forEach(edits: readonly FileEdit[], work: (edit: FileEdit, temporary: string) => void): void {
     for (const edit of edits) {
       try {

@@ -21,7 +21,6 @@ interface Side {
   readonly compared: string;
 }
 
-/** `mask` hides parts of a file's lines. */
 export function editBlocks({ path, before, after }: FileEdit, mask: Mask = (lines) => lines): readonly Block[] {
   const old = readSide(before ?? '', mask);
   const current = readSide(after, mask);

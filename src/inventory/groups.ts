@@ -63,7 +63,6 @@ export class Groups {
     if (group.name !== 'all') addTo(this.#parents, child, group.name);
   }
 
-  /** Adds a host to a group and returns its inline variables. */
   addHost(group: Group, name: string, location: SourceLocation): Variables {
     if (!group.hosts.has(name)) group.hosts.set(name, location);
     addTo(this.#groupsByHost, name, group.name);

@@ -2,7 +2,6 @@ import { withoutAssignedValue } from './credentials.js';
 import { quoting } from './quoting.js';
 import { InventoryParseError, show } from './value.js';
 
-/** The hosts that one inventory entry expands to. */
 export interface ExpandedHosts {
   readonly names: readonly string[];
   /** The port suffix, as in `box:2222`, or null. */

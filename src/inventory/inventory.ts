@@ -19,7 +19,6 @@ import { type Assignment, InventoryParseError, textsIn, type Value, type Variabl
 import { VariableLayers } from './variable-layers.js';
 import { variablesFolders } from './variables-files.js';
 
-/** One assignment of a host's variable, with its location. */
 export interface Variable extends SourceLocation {
   readonly name: string;
   /** The raw value, before templating and decryption. */
@@ -197,7 +196,6 @@ export class Inventory {
     return locked.size === 0 ? [] : layers.flatMap(({ source }) => locked.get(source) ?? []);
   }
 
-  /** The names of all variables of a host. */
   namesOf(host: string): readonly string[] {
     const names = new Set<string>();
     for (const { variables } of this.#layers.of(host)) for (const name of variables.keys()) names.add(name);

@@ -32,7 +32,6 @@ export function configPaths(entries: Entries): readonly string[] {
 
 /** Candidate inventories in priority order. A round is used only if the earlier ones find nothing. */
 export interface SearchRounds {
-  /** Inventories configured in `ansible.cfg`. */
   readonly configured: readonly InventorySource[];
   /** Configured paths that are missing from the commit, such as files that git ignores. */
   readonly missing: readonly string[];

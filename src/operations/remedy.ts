@@ -50,7 +50,6 @@ export type MaintenanceCommand = {
   readonly host?: string;
 } & Switches;
 
-/** For every kind of `FleetRoleCommand`, whether it changes hosts. */
 const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
   status: false,
   apply: true,
@@ -130,7 +129,6 @@ export type ManualAction =
   /** Do what the message says. */
   | { readonly kind: 'manual' };
 
-/** A command as it is printed. */
 export interface FixCommand {
   /** Where to run it. Null for the fleet repository. */
   readonly host: string | null;
@@ -219,7 +217,6 @@ export function quoteFixCommands(commands: readonly FixCommand[]): string {
     .join(', then ');
 }
 
-/** Whether this is a workflow run, and the workflow's form can run the command. */
 export function canRunFromForm({ host, command }: FixCommand): boolean {
   return host === null && isManualRun(splitWords(command));
 }

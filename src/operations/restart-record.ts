@@ -73,6 +73,5 @@ export interface NodeBeforeRestart {
   readonly target?: string | undefined;
   /** The Node's first InternalIP. */
   readonly address?: string | undefined;
-  /** Whether the API could reach the kubelet. */
   readonly reachesKubelet?: boolean;
 }

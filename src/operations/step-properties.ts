@@ -75,7 +75,6 @@ const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
   'end-maintenance': { runsOn: 'runner', phase: 'records' },
 };
 
-/** Builds a test for the steps whose property has one of these values. */
 function where<K extends keyof StepProperties>(key: K, ...values: readonly StepProperties[K][]): StepTest {
   return ({ action }) => values.includes((STEP_PROPERTIES[action] as StepProperties)[key]);
 }

@@ -31,7 +31,6 @@ export class Scope extends PlannedSteps {
   readonly refusals: readonly Refusal[];
   /** The hosts that are drained, stopped, started or removed. */
   readonly changing: readonly HostFacts[];
-  /** The hosts that join etcd. */
   readonly joining: readonly HostFacts[];
   /** The healthy servers, including those that leave later in the plan. */
   readonly servers: readonly HostFacts[];

@@ -87,7 +87,6 @@ export function listPathUses(workloads: Workloads, { host }: HostFacts): readonl
   return [...listVolumePaths(workloads, node, pods), ...hostPaths];
 }
 
-/** `pods` are those on `node`. */
 function listVolumePaths(workloads: Workloads, node: string, pods: readonly Pod[]): readonly PathUse[] {
   const usedClaims = pods.flatMap((pod) => pod.claims.map((name) => keyOf({ ...pod, name })));
   const ephemeralClaims = pods.flatMap((pod) => pod.ephemeralClaims.map((name) => keyOf({ ...pod, name })));

@@ -34,7 +34,6 @@ export interface Findings {
   readonly situation: readonly Item[];
   /** The refusals and notes that are symptoms, with their fixes removed. */
   readonly symptoms: readonly Item[];
-  /** The errors of the inventory. */
   readonly errors: readonly Item[];
   readonly refusals: readonly Item[];
   /** The title of `refusals`. */
@@ -161,7 +160,6 @@ function withoutFix<T extends Notice>(notice: T): Omit<T, 'advice'> {
   return withNewMessage(notice, observation);
 }
 
-/** The group of a note that is not a symptom. */
 export function classifyNote(note: Note): NoteGroup {
   if (note.isSituation) return 'situation';
   if (isHostNote(note)) return 'warnings';

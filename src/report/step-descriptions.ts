@@ -140,7 +140,6 @@ export function describeStep(step: Step): string {
   return (STEPS[step.action] as StepInfo<Action>).describe(step);
 }
 
-/** The typical duration of a step. */
 export function typicalSecondsOf({ action }: Step): number {
   return STEPS[action].seconds;
 }

@@ -16,7 +16,6 @@ export interface Verdict {
   readonly conclusion: 'success' | 'failure' | 'cancelled';
 }
 
-/** The verdict of a finished run. */
 export function computeVerdict(report: RunReport): Verdict {
   const { plan, failures, cancelled, status } = report;
   if (status !== undefined) {

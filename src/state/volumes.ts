@@ -73,7 +73,6 @@ export interface StorageEvidence {
 
 export const UNAFFECTED_STORAGE: StorageEvidence = { copy: null, leftovers: [], lostPaths: [], lostImages: [] };
 
-/** Whether `path` is `directory` or lies in it. */
 export function isWithin(path: string, directory: string): boolean {
   return `${path}/`.startsWith(directory.replace(/\/?$/, '/'));
 }

@@ -141,7 +141,6 @@ export function judgeRefusedPromotion(host: string, { joining, refusals }: Scope
   return { host, verdict: findings.length > 0 ? 'fail' : 'unknown', findings };
 }
 
-/** The verdict that follows from the preflight checks of a promotion. */
 export function judgeCheckedPromotion(host: string, { results }: Preflight, { facts }: Scope): CheckedCandidate {
   const lost = namesOf(facts.hosts.filter((each) => isGivenUp(facts, each)));
   const blocking = results.filter((result) => countsAgainstCandidate(result, lost));
@@ -165,7 +164,6 @@ function countsAgainstCandidate({ effect, hosts }: CheckOutcome, lost: readonly 
   return effect === 'blocks' || (effect === 'waived' && !concernsOnlyLostServers);
 }
 
-/** The candidate as the status JSON has it. */
 export function toPublishedCandidate(candidate: CheckedCandidate, { volumes }: StatusEvidence): Candidate {
   const hasVolumeWarning = valueOr(volumes.get(candidate.host) ?? known([]), []).length > 0;
   const findings = candidate.findings.flatMap(({ code, blocks, message, isAboutLeftovers }) => {

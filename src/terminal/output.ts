@@ -27,7 +27,6 @@ export function reserveStdout(): (text: string) => void {
   return write;
 }
 
-/** Renders blocks for this terminal. */
 export function render(blocks: readonly Block[]): string {
   return toTerminal(blocks, terminalOptions());
 }

@@ -25,7 +25,6 @@ export function requireHost({ fleets: { head, inventory }, settings: { host } }:
   throw new UserError(`The host ${JSON.stringify(host)} ${cause}. Use the inventory name of a cluster node${choices}.`);
 }
 
-/** The clusters that list the HOST argument. */
 export function listClustersOfHost({ inputs, settings: { host } }: CommandContext): readonly PlanInput[] {
   return inputs.filter(({ desired }) => desired.cluster.hosts.some(({ name }) => name === host));
 }

@@ -20,7 +20,6 @@ export function describePowerOff(names: readonly string[], then = 'run this agai
   return `Only if ${formatList(names)} ${are} beyond repair, power ${them} off and ${then}`;
 }
 
-/** Install k3s with the provisioning tool. */
 export function installK3s({ name }: HostFacts): ManualAction {
   return { kind: 'install', host: name };
 }

@@ -129,7 +129,6 @@ function buildChange(before: Host, host: Host, kind: ChangeKind, cause: Cause): 
   };
 }
 
-/** The changes of one host of the head commit. */
 function listHostChanges({ base, head, pairs, finder }: ComparedClusters, host: Host): readonly Change[] {
   const before = pairs.get(host.name);
   if (before === undefined) return [buildAddition(host, describeAddition(host, head))];

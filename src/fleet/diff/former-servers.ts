@@ -48,7 +48,6 @@ const MAY_NAME_ANY_ROLE = new RegExp(
 /** The name of a variable or key whose value is probably a host, such as `first_master` or `api_url`. */
 const EXPECTS_HOST =
   /(?:host(?:name)?|server|master|node|first|bootstrap|primary|leader|init|delegate|endpoint|url|ip|addr(?:ess)?|backend|peer)(?:e?s|_name)?$/i;
-/** The host part of a URL. */
 const URL_HOST = /(?<=:\/\/|@)[\w.-]+(?=:\d|\/|\s)/g;
 
 /** One warning for each former server and each variable that still names it. */

@@ -125,7 +125,6 @@ function findExplicitScopes({ groups }: Inventory, inputs: GroupInputs): readonl
   return scopes.includes(null) || new Set(hosts).size < hosts.length ? [null] : scopes;
 }
 
-/** Narrows the group inputs to one cluster. */
 function narrowInputsToScope({ groups }: Inventory, inputs: GroupInputs, scope: string | null): GroupInputs {
   const isWithin = (name: string): boolean => name === scope || groups.ancestorsOf(name).has(scope ?? '');
   const [serverGroups, agentGroups] = [inputs.serverGroups.filter(isWithin), inputs.agentGroups.filter(isWithin)];

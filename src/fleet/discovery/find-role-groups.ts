@@ -17,7 +17,6 @@ import {
   parseRoleGroupName,
 } from './group-names.js';
 
-/** Caches `rankRoleGroups`. */
 const rankedGroups = new WeakMap<Inventory, readonly string[]>();
 
 /** The groups for a role under `scope`, or in the whole inventory if it is null. */

@@ -98,7 +98,6 @@ export async function listInventories(files: CommitFiles, inputs: ReadInputs): P
   return new InventorySearch(files, inputs, rounds).list();
 }
 
-/** One search in one commit. */
 class InventorySearch {
   /** The results of the rounds that `select` has reached, in order. */
   readonly scanned = new Map<Round, ScanResult>();

@@ -35,7 +35,6 @@ export function inlineTokenFault({ role, token }: Host): TokenFault | null {
   };
 }
 
-/** One warning for each inline value. */
 export function inlineTokenWarnings({ hosts }: Cluster): readonly Warning[] {
   const warnings = new Map<string, Warning>();
   for (const host of hosts) {

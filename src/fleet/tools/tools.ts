@@ -16,7 +16,6 @@ export const ONE_AT_A_TIME: Page = `${GUIDE}#one-node-at-a-time`;
 export interface Layout {
   /** Whether a host of the cluster has this variable. */
   readonly has: (variable: string) => boolean;
-  /** Whether the servers are exactly the hosts of this group. */
   readonly isServerGroup: (group: string) => boolean;
   /** Host order assigns the roles, and the cluster has the collection's group or one of its variables. */
   readonly isCollectionLayout: () => boolean;

@@ -6,7 +6,6 @@ export interface Workstation {
   readonly configFiles: readonly string[];
   /** Used unless ssh-known-hosts or the SSH configuration sets other host keys. */
   readonly knownHostsFile: string;
-  /** Overrides the inventory's key file. */
   readonly keyFile: string | null;
   /** The defaults rank below the inventory and above the SSH configuration. They do not apply to jump hosts. */
   readonly defaultKeyFile: string | null;

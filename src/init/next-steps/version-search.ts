@@ -73,7 +73,6 @@ export function findVersionLines(project: Project): readonly VersionLine[] {
   return [...new Map(lines.map((each) => [`${each.file}:${each.line}:${each.variable}`, each])).values()];
 }
 
-/** The names of the nodes and of their groups. */
 function namesOfNodes({ fleet, inventory }: Project): ReadonlySet<string> {
   const hosts = allHosts(fleet).map(({ name }) => name);
   return new Set(['all', ...hosts, ...hosts.flatMap((host) => inventory.groups.chainOf(host).map(({ name }) => name))]);

@@ -22,7 +22,6 @@ export interface PullRequest {
 export interface Proposal {
   readonly base: string;
   readonly head: string;
-  /** The pull request that is open already. */
   readonly existing: PullRequest | undefined;
   readonly commit: Commit;
   /** The number of earlier commits that the push publishes. */

@@ -19,7 +19,6 @@ import { triggerPaths } from './trigger-paths.js';
 
 type Choices = { -readonly [Key in keyof WorkflowSpec]?: WorkflowSpec[Key] };
 
-/** The choices that the options make. */
 export function readChoices(options: Options, { branch, sshUser }: Settings): Partial<WorkflowSpec> {
   const { network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
   const action = options.action === undefined ? undefined : parseActionReference(options.action);
@@ -116,7 +115,6 @@ export async function completeChoices(
   };
 }
 
-/** The passwords that the workflow gets as secrets. */
 function choosePasswords(chosen: Partial<WorkflowSpec>, project: Project, settings: Settings): readonly Password[] {
   const passwords = new Set<Password>(chosen.passwords);
   if (settings.vaultPassword !== null || logsInWithVault(project)) passwords.add('vault-password');

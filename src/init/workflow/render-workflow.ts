@@ -11,7 +11,6 @@ import { DEFAULT_NAMES, type Names } from './workflow-names.js';
 
 export const WORKFLOW_PATH = DEFAULT_NAMES.path;
 
-/** The secret for each password input. */
 export const PASSWORD_SECRETS = {
   'vault-password': 'FLEET_VAULT_PASSWORD',
   'become-password': 'FLEET_BECOME_PASSWORD',

@@ -6,7 +6,6 @@ import { type Entry, insertAfter, removeEntry } from './entries.js';
 import { lineEnd, lineStart, splice } from './lines.js';
 import { type Pair, rangeOf } from './yaml-entries.js';
 
-/** Variables as the lines of a YAML file. */
 export function toYaml(variables: ValueMap): readonly string[] {
   // Ansible reads YAML 1.1, in which a group named `on` needs quotes.
   const document = new Document(variables, { version: '1.1', aliasDuplicateObjects: false });

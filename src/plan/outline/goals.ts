@@ -31,7 +31,6 @@ export type HostGoalKind =
 
 export type ApplyGoal = GoalOf<HostGoalKind | 'restore-quorum' | 'adopt' | 'stop-managing' | 'roll-out' | 'roll-back'>;
 
-/** The goal of `restart` or `upgrade`. */
 export interface MaintenanceGoal extends GoalOf<'restart' | 'upgrade' | 'abandon-maintenance'> {
   readonly request: MaintenanceRequest;
   /** The k3s releases of an upgrade. */

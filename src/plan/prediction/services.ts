@@ -29,7 +29,6 @@ import {
 export interface Effect {
   /** The changed facts of the step's own host. */
   readonly onHost?: Partial<ReachedHost>;
-  /** The new answers of all API servers. */
   readonly servers?: ApiResponses;
   /** The time of the next observation, after a step that waits for a deadline. */
   readonly time?: number;

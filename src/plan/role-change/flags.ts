@@ -42,7 +42,6 @@ const roleWideFlags = memoize((hosts: readonly Host[]) => {
   return { server: of('server'), agent: of('agent') };
 });
 
-/** The flags that a host has in one role. */
 interface FlagsInRole {
   readonly all: readonly DeclaredFlag[];
   /** The flags that all hosts in this role inherit. */

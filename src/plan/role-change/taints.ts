@@ -34,7 +34,6 @@ function isNextToDrain(facts: Facts, host: HostFacts): boolean {
   return facts.hosts.find((other) => needsDrain(facts, other)) === host;
 }
 
-/** The edit promotes or demotes the host. */
 export function isMovedByEdit({ entry: { before }, desiredRole }: HostFacts): boolean {
   return before !== null && desiredRole !== 'nobody' && before.role !== desiredRole;
 }

@@ -20,7 +20,6 @@ export interface Disruption extends DisruptedNode {
   readonly removedNodes: readonly string[];
   /** The unfinished pods of the whole cluster. */
   readonly clusterPods: readonly Pod[];
-  /** The node's runner and workflow pods. */
   readonly runnerPods: readonly Pod[];
   /** The node's other pods that a drain evicts. */
   readonly evictedPods: readonly Pod[];

@@ -173,7 +173,6 @@ function endsWithoutWaiting({ outcome, view }: ClusterRun): boolean {
   return outcome.hasSkippedHosts && view.policy.afterFailure !== 'waits';
 }
 
-/** Shows the user which refusals the run is waiting for. */
 function announceWait(run: ClusterRun, refusals: readonly Refusal[], isNewWait: boolean): void {
   // A progress report resets the elapsed time that the user sees, so it is sent only when the wait begins.
   if (isNewWait) reportProgress(run);

@@ -7,7 +7,6 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
 import { capitalize, sentence } from '../../text/sentences.js';
 
-/** The parts of a plan that its purpose is worded from. */
 type PlanOutline = Pick<ClusterPlan, 'cluster' | 'purpose' | 'changes'> & Partial<Pick<ClusterPlan, 'steps'>>;
 
 /** Builds an imperative clause from a formatted list of hosts. */

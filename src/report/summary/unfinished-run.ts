@@ -11,7 +11,6 @@ import { describePurpose } from './purpose.js';
 
 export const SAME_COMMAND = 'the same command again';
 
-/** Whether the run has failed or was cancelled. */
 export function isInterrupted({ failures, cancelled }: RunReport): boolean {
   return failures.length > 0 || cancelled;
 }

@@ -7,7 +7,6 @@ import { valueOr } from '../observed/known.js';
 
 export type State = Pick<ClusterState, 'desired' | 'observed'>;
 
-/** A reached host with its inventory name. */
 export type NamedHost = ReachedHost & { readonly name: string };
 
 export function listReachedHosts({ observed }: State): readonly NamedHost[] {

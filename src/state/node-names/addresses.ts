@@ -46,7 +46,6 @@ export class AddressIndex {
     return members.flatMap(({ nodeName }) => nodeName ?? []);
   }
 
-  /** The names of the Nodes that have an address of the host. */
   listNodesAt(entry: DesiredHost): readonly string[] {
     const nodes = this.#listUnsharedAddresses(entry).flatMap((address) => this.#nodeByAddress.get(address) ?? []);
     if (!hasLostAddress(entry)) return nodes;

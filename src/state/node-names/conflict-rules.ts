@@ -25,7 +25,6 @@ import type { NameSources } from './sources.js';
 
 /** One host, and the node name that it reports. */
 interface Report {
-  /** The host's entry in the inventory. */
   readonly entry: DesiredHost;
   readonly reported: string;
 }

@@ -11,7 +11,6 @@ import { AddressIndex, type NodeLists } from './addresses.js';
 export interface Evidence {
   /** The node's etcd member has the host's address. */
   readonly hasMemberAddress: boolean;
-  /** The Node has the host's address. */
   readonly hasNodeAddress: boolean;
   /** The inventory calls the host by the node's name. */
   readonly matchesInventoryName: boolean;
@@ -64,7 +63,6 @@ export class NodeEvidence {
     }
   }
 
-  /** The evidence that this host is this node. */
   between({ host }: DesiredHost, node: string): Evidence {
     return this.#byHost.get(host.name)?.get(node) ?? NO_EVIDENCE;
   }

@@ -118,7 +118,6 @@ export const assumeMapping = memoize(({ hosts }: Desired): NodeMapping => {
 
 // --- Using the result
 
-/** The state with each host's `nodeName` set from `names`. */
 export function withNodeNames(state: ClusterState, names: Names): ClusterState {
   return { ...state, desired: applyNames(names)(state.desired) };
 }

@@ -16,7 +16,6 @@ import { NodeEvidence } from './evidence.js';
 
 /** What the servers report about the cluster that the inventory describes. `Members` implements it. */
 export interface ManagedCluster {
-  /** The etcd members. */
   readonly all: readonly Member[];
   /** By node name; null if the Nodes could not be listed. */
   readonly nodes: ReadonlyMap<string, NodeObservation> | null;

@@ -6,7 +6,6 @@ import type { LastAppliedRecord } from './last-applied-record.js';
 
 // What the API servers report about the cluster: its etcd members and its Nodes.
 
-/** An etcd member. */
 export interface Member {
   /** `NODENAME-8HEX`; "" while it has not started. */
   readonly name: string;
@@ -50,7 +49,6 @@ export interface ServerObservation {
 export const PRESSURES = ['DiskPressure', 'MemoryPressure', 'PIDPressure'] as const;
 export type Pressure = (typeof PRESSURES)[number];
 
-/** A Kubernetes Node. */
 export interface NodeObservation {
   readonly ready: boolean;
   /** When the Ready condition of a Node that is not Ready last changed, in ISO 8601. */

@@ -17,7 +17,6 @@ export function unknown(why: string): Unknown {
   return { kind: 'unknown', why };
 }
 
-/** The value, or `fallback` when it is unknown. */
 export function valueOr<T, F>(fact: Known<T>, fallback: F): T | F {
   return fact.kind === 'known' ? fact.value : fallback;
 }

@@ -21,7 +21,6 @@ export function readyDnsPods(pods: readonly Pod[], nodes: readonly SchedulingNod
   );
 }
 
-/** The arguments of kubectl that scale the DNS Deployment. */
 export function scaleDnsArguments(replicas: number): readonly string[] {
   return ['scale', 'deployment', '-n', SYSTEM_NAMESPACE, '-l', DNS_SELECTOR, `--replicas=${replicas}`];
 }

@@ -74,7 +74,6 @@ export interface Pod extends Placeable {
   readonly finalizers: readonly string[];
   /** The PersistentVolumeClaims that are deleted with the pod. */
   readonly ephemeralClaims: readonly string[];
-  /** The paths of its `hostPath` volumes. */
   readonly hostPaths: readonly string[];
   /** Why a container does not run, such as ImagePullBackOff; empty if none is waiting. */
   readonly waitingReason: string;

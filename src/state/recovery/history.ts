@@ -20,7 +20,6 @@ import type { Observation } from '../observed/observation.js';
 // its datastore is superseded, and an apply stops it. If only the agent n4 had the record, it would be ignored, because
 // n4 may merely have been used for a restore drill.
 
-/** A marker or a record, and the host that has it. */
 interface FileOnHost<File extends RecoveryRecord = RecoveryRecord> {
   readonly file: File;
   readonly entry: DesiredHost;

@@ -11,7 +11,6 @@ export type RestartCheck = (typeof RESTART_CHECKS)[number];
 /** The restart checks, and the preflight checks that apply again at each node's restart. */
 type Check = RestartCheck | 'version-skew' | 'cluster-dns' | 'pod-placement' | 'upgrade-path';
 
-/** Whether the operator has lifted the check with `ignore-preflight`. */
 export function ignoresCheck({ ignorePreflight }: Intent, check: Check): boolean {
   return ignorePreflight?.includes(check) === true;
 }

@@ -12,7 +12,6 @@ interface AssessedAgent {
   readonly name: string;
   /** Why the agent cannot become a server, as a sentence; null if it can. */
   readonly whyUnusable: string | null;
-  /** A disruption budget may block its drain. */
   readonly mayBlockDrain: boolean;
 }
 

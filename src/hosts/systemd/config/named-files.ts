@@ -36,7 +36,6 @@ function isNamedByHost({ units }: Machine, { source, path }: Reference): boolean
 }
 
 export interface NamedFiles {
-  /** The files to write. */
   readonly files: readonly TextFile[];
   /** The host's current versions. */
   readonly existing: readonly TextFile[];

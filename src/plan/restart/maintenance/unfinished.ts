@@ -42,7 +42,6 @@ import { findTarget, retargetsRecord } from './match-record.js';
 
 // What every command says about a restart or an upgrade that has not finished.
 
-/** The command that continues the record. */
 function resume({ mode, host }: MaintenanceRecord): MaintenanceCommand {
   return { kind: 'maintenance', mode, ...(host !== null && { host }) };
 }
@@ -53,7 +52,6 @@ function ownOptions({ allowsUnchanged }: MaintenanceRecord): string {
   return `your ${bareOption('command')} and ${optionToChange('allow-unchanged')}`;
 }
 
-/** The command that gives the record up. */
 export function abandon(record: MaintenanceRecord): MaintenanceCommand {
   return { ...resume(record), abandon: true };
 }

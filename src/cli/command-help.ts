@@ -20,7 +20,7 @@ function without(options: string, omitted: string): string {
   return options.split(' ').filter(isKept).join(' ');
 }
 
-export interface CommandHelp {
+interface CommandHelp {
   /** The heading under which `fleet-role --help` lists the command. */
   readonly group: 'Everyday' | 'Maintenance' | 'Repair' | 'Setup';
   readonly description: string;

@@ -138,7 +138,7 @@ function formatSize(kibibytes: number): string {
 }
 
 /** An unfit server to demote, and a fit agent to promote if there is one. */
-export interface SuggestedSwap {
+interface SuggestedSwap {
   readonly leaves: Fitness;
   readonly joins: Fitness | null;
 }

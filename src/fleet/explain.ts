@@ -21,7 +21,7 @@ export interface ExplainedVariable extends ExplainedValue {
 }
 
 /** Omits the raw value, which may be a secret. */
-export type ExplainedValue = Omit<Source, 'value'>;
+type ExplainedValue = Omit<Source, 'value'>;
 
 /** Explains one host; null if it is in no cluster. Decrypted values and possible secrets are omitted. */
 export function explainHost(fleet: Fleet, inventory: Inventory, name: string): Explanation | null {

@@ -102,7 +102,7 @@ export class CommitError extends UserError {
 export const FILE_LIMIT = 16 * 1024 * 1024;
 export const COMMIT_LIMIT = 64 * 1024 * 1024;
 
-export interface RepositoryOptions extends RetryOptions {
+interface RepositoryOptions extends RetryOptions {
   /** The input `repository`; see `locate`. */
   readonly repository: string | null;
   /** Sent only to the GitHub server. */

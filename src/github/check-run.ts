@@ -20,7 +20,7 @@ export interface CheckRunOutput {
 /** GitHub's limit. Annotations from later requests are appended. */
 const ANNOTATIONS_PER_REQUEST = 50;
 
-export interface CheckRunTarget {
+interface CheckRunTarget {
   readonly owner: string;
   readonly repo: string;
   readonly name: string;

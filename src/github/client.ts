@@ -19,7 +19,7 @@ const GRAPHQL_STATUS: ReadonlyMap<string | undefined, number> = new Map([
   ['RATE_LIMITED', 429],
 ]);
 
-export interface ClientOptions {
+interface ClientOptions {
   readonly baseUrl?: string;
   readonly logger?: Logger;
   /** Ends a wait for a rate limit. Requests are still sent afterwards, so that a cancelled run can report. */

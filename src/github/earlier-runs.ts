@@ -83,7 +83,7 @@ export function readEarlierRuns(
  * - `unfinished`: each apply has failed, was refused or cancelled, or is still running.
  * - `drifted`: there was no apply, and a drift check has found something, which may be an unapplied commit.
  */
-export type ApplyOutcome = 'applied' | 'unfinished' | 'drifted' | 'none';
+type ApplyOutcome = 'applied' | 'unfinished' | 'drifted' | 'none';
 
 /** What the results of a commit's runs suggest. Unlike a state record, they say nothing about the k3s releases. */
 export function inferOutcome(runs: readonly EarlierRun[]): ApplyOutcome {

@@ -47,7 +47,7 @@ export type EventInputs = Pick<Settings, 'mode' | 'repository' | 'ref' | 'baseRe
 export type EventContext = NothingToDo | RunContext;
 
 /** A deleted branch or a closed pull request: the run ends with `unchanged`. */
-export interface NothingToDo {
+interface NothingToDo {
   readonly kind: 'nothing';
   readonly reason: string;
 }

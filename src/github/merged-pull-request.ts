@@ -21,7 +21,7 @@ export interface MergeQuery {
   readonly signal?: AbortSignal;
 }
 
-export interface MergedPullRequest {
+interface MergedPullRequest {
   readonly number: number;
   /** The last commit of its own branch, which has its check runs. */
   readonly headRefOid: string;

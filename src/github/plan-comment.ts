@@ -2,7 +2,7 @@ import type { Logger } from '../messages/logger.js';
 import { describeApiError, isDenied } from './api-errors.js';
 import type { GitHub } from './client.js';
 
-export interface PlanCommentOptions {
+interface PlanCommentOptions {
   readonly github: GitHub;
   readonly logger: Logger;
   readonly owner: string;

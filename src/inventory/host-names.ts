@@ -2,7 +2,7 @@ import { withoutAssignedValue } from './credentials.js';
 import { quoting } from './quoting.js';
 import { InventoryParseError, show } from './value.js';
 
-export interface ExpandedHosts {
+interface ExpandedHosts {
   readonly names: readonly string[];
   /** The port suffix, as in `box:2222`, or null. */
   readonly port: number | null;

@@ -13,7 +13,7 @@ import type { CommitFiles, Repository } from '../git/repository.js';
 import type { PullRequestBase } from '../github/events.js';
 import { changedFiles, type FleetAtCommit } from './fleet-reader.js';
 
-export interface PullRequestCommits {
+interface PullRequestCommits {
   /** The test merge, or else the pull request's head. */
   readonly head: string;
   /** Null if the pull request has no merge base with its base branch. */

@@ -34,7 +34,7 @@ export type FleetRoleCommand =
   | MoveCommand;
 
 /** Runs in the operator's clone of the fleet repository. */
-export interface GitCommand {
+interface GitCommand {
   readonly kind: 'git';
   readonly args: readonly string[];
 }

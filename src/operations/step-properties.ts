@@ -4,7 +4,7 @@
 import { type Action, type HostAction, type RunnerAction, type Step, stopsIdleService } from './step.js';
 
 /** What a step does. Confirmation, review, preflight, the runner check and rollbacks are all derived from this. */
-export interface StepProperties<A extends Action = Action> {
+interface StepProperties<A extends Action = Action> {
   readonly runsOn: A extends HostAction['action'] ? 'host' : A extends RunnerAction['action'] ? 'runner' : 'cluster';
   /**
    * Its place in a change.

@@ -76,7 +76,7 @@ export interface MergeBasis {
 }
 
 /** What the plan of a merge owes to the state record. */
-export interface RecordBasis {
+interface RecordBasis {
   /** In milliseconds since 1970. */
   readonly takenAt: number;
   /** A later run has left no record. */
@@ -92,7 +92,7 @@ export interface RecordBasis {
   readonly mayBeRepair: boolean;
 }
 
-export interface FailedUpgrade {
+interface FailedUpgrade {
   readonly host: string;
   readonly release: string;
   /** The release that the run has put back, and has seen work. Null if it has not. */

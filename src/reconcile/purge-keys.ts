@@ -16,7 +16,7 @@ import type { StepContext } from './executor/step-context.js';
 import { StepTracker } from './executor/step-tracker.js';
 import { readHealth } from './status/read-status.js';
 
-export interface Purge {
+interface Purge {
   /** The state that the plan was made from. */
   readonly facts: Facts;
   readonly plan: ClusterPlan;

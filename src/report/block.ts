@@ -10,7 +10,7 @@ import type { FixCommand, Remedy } from '../operations/remedy.js';
 
 export type Block = HeadingBlock | TextBlock | PreformattedBlock | ListBlock | TableBlock;
 
-export interface HeadingBlock {
+interface HeadingBlock {
   readonly kind: 'heading';
   readonly text: string;
 }

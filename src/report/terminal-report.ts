@@ -37,7 +37,7 @@ import { describeInvalidInventory, summarizeWithoutFindings } from './summary/su
 import { isInterrupted } from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
 
-export interface TerminalReportOptions extends Invocation {
+interface TerminalReportOptions extends Invocation {
   /** Records that a text has been shown, and returns whether it had been before. Both reports of a run share it. */
   readonly checkAndMarkShown: (text: string) => boolean;
   /** Set for the plan that precedes a prompt or the run's steps. It omits the advice on what to do next. */

@@ -26,7 +26,7 @@ interface SecondOpinion {
   readonly unclear: Problem | null;
 }
 
-export interface PinFindings {
+interface PinFindings {
   readonly problems: readonly Problem[];
   readonly warnings: readonly Warning[];
 }

@@ -4,7 +4,7 @@
 import { ROLES, type Role } from '../fleet.js';
 
 /** The k3s role that a group name implies. */
-export interface RoleName {
+interface RoleName {
   readonly role: Role;
   /** False for plain `servers`, which may mean all machines, and `control`, which may be Ansible's control node. */
   readonly isClear: boolean;

@@ -14,7 +14,7 @@ import { parseRoleGroupName } from './group-names.js';
 import { pinnedCluster } from './pinned-clusters.js';
 import { AUTO } from './pins.js';
 
-export type PinProposal =
+type PinProposal =
   /** `value` is the value for `fleet_role_clusters`. It replaces one that selects other hosts or roles. */
   | { readonly kind: 'proposed'; readonly value: ValueMap }
   | { readonly kind: 'pinned' }

@@ -21,7 +21,7 @@ export interface AnsibleRun {
 }
 
 /** Returns a file of the commit, or null if it cannot be read. */
-export type ReadFile = (path: string) => Promise<string | null>;
+type ReadFile = (path: string) => Promise<string | null>;
 
 const PLAYBOOK = /^[^-@][^=]*\.ya?ml$|^(?:k3s\.orchestration|exadev\.github_runner)\.\w+$/;
 /** Options whose value may look like a playbook. */

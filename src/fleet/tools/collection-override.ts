@@ -70,7 +70,7 @@ export function composeFilesTemplate(host: Declared, own?: string): string {
 /** Holds a user's list whose templates cannot be written inside another template. */
 const OWN_FILES = 'own_compose_files';
 
-export interface OverrideEdit {
+interface OverrideEdit {
   readonly hosts: readonly string[];
   /**
    * `add`: the hosts have no list. `extend`: they have one. `enable`: theirs has the override, under a condition that

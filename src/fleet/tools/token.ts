@@ -21,7 +21,7 @@ export function readToken(inventory: Inventory, host: string): DeclaredToken {
     : { kind: 'inline', variable: inline.name, file: inline.file, line: inline.line };
 }
 
-export interface TokenFault {
+interface TokenFault {
   readonly cause: string;
   readonly fix: string;
 }

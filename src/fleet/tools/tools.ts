@@ -22,7 +22,7 @@ export interface Layout {
 }
 
 /** A way of running a tool that harms an existing cluster. */
-export interface HarmfulRun {
+interface HarmfulRun {
   readonly run: string;
   /** Completes a sentence about the run. */
   readonly effect: string;

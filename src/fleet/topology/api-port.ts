@@ -3,7 +3,7 @@ import { PREFIX } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 
 /** The port in a cluster's join URLs. */
-export interface ApiPort {
+interface ApiPort {
   readonly port: number;
   /** Null if the port is the default. */
   readonly variable: string | null;

@@ -18,7 +18,7 @@ import { findSharedAddress, garbledValues, inactiveHosts, undeclaredEndpoint } f
 import { mergeByLocation } from './validate.js';
 
 /** An inventory's clusters, and whether it is certain that they are k3s clusters. */
-export interface DeclaredClusters {
+interface DeclaredClusters {
   readonly clusters: readonly Cluster[];
   readonly isCertain: boolean;
 }

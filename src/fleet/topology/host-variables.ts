@@ -198,7 +198,7 @@ export function readEndpoint(reader: VariableReader): string | null {
  * The variable names neither a release nor an architecture. The playbook compares it with whichever binary the host is
  * to get, so a checksum that is left over from another release fails.
  */
-export function readChecksumPin(inventory: Inventory, host: string): ChecksumPin | undefined {
+function readChecksumPin(inventory: Inventory, host: string): ChecksumPin | undefined {
   const resolved = inventory.resolve(host, K3S_SHA256);
   if (resolved === null) return undefined;
   const value = resolved.kind === 'known' ? resolved.value : undefined;

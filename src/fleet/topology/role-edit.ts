@@ -4,7 +4,7 @@ import { PREFIX, ROLE_SOURCE } from '../variables.js';
 import { assignRoles } from './assign-roles.js';
 
 /** An inventory edit that changes a host's role. */
-export interface RoleEdit extends SourceLocation {
+interface RoleEdit extends SourceLocation {
   readonly host: string;
   /** A variable assignment or a target group, depending on the inventory's layout. */
   readonly text: string;
@@ -39,7 +39,7 @@ function variableEdit(host: Host, name: string, value: string | boolean): RoleEd
 }
 
 /** What else an edit of some roles would do, because the other roles may follow the order of the hosts. */
-export interface SideEffects {
+interface SideEffects {
   /** The other hosts whose role would change, with that role. */
   readonly moved: readonly { readonly name: string; readonly role: Role }[];
   /** The number of servers afterwards. */

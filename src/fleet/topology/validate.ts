@@ -164,7 +164,7 @@ function nodeNameProblems(declared: readonly DeclaredHost[]): readonly Problem[]
 }
 
 /** Whether the text is a lower-case RFC 1123 subdomain, as Kubernetes requires for node names. */
-export function isDnsName(text: string): boolean {
+function isDnsName(text: string): boolean {
   const isLabel = (part: string): boolean => part.length <= 63 && /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/.test(part);
   return text.length <= 253 && text.split('.').every(isLabel);
 }

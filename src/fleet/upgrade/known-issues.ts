@@ -6,7 +6,7 @@ import { isOlderThan, minorReleaseOf } from '../k3s-version.js';
 
 export const KNOWN_ISSUES_GUIDE = 'docs/upgrade-k3s.md#known-issues';
 
-export type IssueName = 'vpn-auth' | 'etcd-over-lan';
+type IssueName = 'vpn-auth' | 'etcd-over-lan';
 
 /** From the first affected release up to, and excluding, `until`. */
 interface Range {
@@ -98,7 +98,7 @@ export function listExposures(host: Host, vpn: Vpn): readonly Exposure[] {
   return lacksNodeIp ? [{ issue: 'vpn-auth' }] : [];
 }
 
-export interface IssueMatch extends Omit<KnownIssue, 'ranges'> {
+interface IssueMatch extends Omit<KnownIssue, 'ranges'> {
   readonly issue: IssueName;
   readonly isInferred: boolean;
   /** The first later release of the same minor version that is not affected; null if there is none. */

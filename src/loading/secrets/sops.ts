@@ -9,7 +9,7 @@ import { parse, stringify } from 'yaml';
 import type { SopsDecrypter, SopsResult } from '../../inventory/sops.js';
 import { messageOf } from '../../messages/errors.js';
 
-export interface SopsOptions {
+interface SopsOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The directory for temporary files. Only ciphertext is written to it. */
   readonly temp: string;
@@ -77,7 +77,7 @@ function describeError(error: NodeJS.ErrnoException): string {
  * Removes every key service from a file's metadata, because sops would send the runner's credentials to it. The file is
  * rebuilt from parsed values, so that sops cannot find metadata in syntax that this parser reads differently.
  */
-export function withAgeKeysOnly(encrypted: string): SopsResult {
+function withAgeKeysOnly(encrypted: string): SopsResult {
   const refused = { failure: 'pull requests are decrypted only with age keys. Add an age recipient, or plan locally' };
   let root: unknown;
   try {

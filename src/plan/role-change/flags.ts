@@ -15,7 +15,7 @@ import { hasRoleKey } from '../../state/role-change/taints.js';
 const IDENTITY = /^(?:data-dir|node-name|with-node-id|rootless|vpn-auth(?:-file)?)$/;
 const ADDRESS = /^(?:node-(?:external-)?ip|node-(?:in|ex)ternal-dns|bind-address)$/;
 
-export interface RoleFlags extends FlagChange {
+interface RoleFlags extends FlagChange {
   /** Only the old role has these, but they are the host's own. */
   readonly kept: readonly DeclaredFlag[];
   /** Only the new role has these, but they would give the host another identity or another host's address. */

@@ -28,7 +28,7 @@ const FLAG = `--(?:${SWITCHES}|rollout(?: all)?|snapshot ${OPERAND})`;
 const QUOTED_CALL = new RegExp(String.raw`(["\x60])fleet-role ${SUBCOMMAND}(?: ${OPERAND})?(?: ${FLAG})*\1`, 'u');
 
 /** A text that is split around a command. None of the parts includes the command's quotes. */
-export interface FoundCommand {
+interface FoundCommand {
   readonly before: string;
   readonly command: string;
   readonly after: string;

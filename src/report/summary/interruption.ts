@@ -26,7 +26,7 @@ import { describeChangedNodes, describeHealth, describeWhatFailed } from './fail
 import { describeNodesOutOfService, nameNodesOutOfService } from './node-states.js';
 import { describeCancellation, SAME_COMMAND } from './unfinished-run.js';
 
-export interface Interruption {
+interface Interruption {
   readonly title: string;
   readonly summary: readonly Block[];
   /** The failures that the summary has no room for. */

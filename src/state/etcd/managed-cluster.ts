@@ -26,7 +26,7 @@ export interface ServerGroup {
   readonly hosts: readonly string[];
 }
 
-export interface ClusterChoice {
+interface ClusterChoice {
   /** Null if no server responds, or if it is unclear which group is the managed cluster. */
   readonly managed: ServerGroup | null;
   /** All other groups. */

@@ -17,7 +17,7 @@ import { mayGiveUp } from './giving-up.js';
 // The edit that declares n3 lost and makes it an agent has its member removed without it (`lost`, `removed`). The rest
 // of its demotion is left to the first apply that reaches it again (`deferred`).
 
-export interface Absence {
+interface Absence {
   /**
    * - `taken-out`: `fleet-role drain` has handed the machine to the operator, whose work explains why it is down.
    * - `lost`: the operator has given the machine up, in the edit or with `force-unreachable`.

@@ -93,7 +93,7 @@ export type SplitFlag = (typeof SPLIT_FLAGS)[number];
 
 /** The reduced levels at which the collection's memory regrading runs a server. Both cordon and taint its Node. */
 const REGRADE_LEVELS = ['control-plane', 'etcd-only'] as const;
-export type RegradeLevel = (typeof REGRADE_LEVELS)[number];
+type RegradeLevel = (typeof REGRADE_LEVELS)[number];
 
 /** Parses the file in which memory regrading stores the level. With any other content, the whole server runs. */
 export function parseRegradeLevel(text: string | null | undefined): RegradeLevel | undefined {

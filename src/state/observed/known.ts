@@ -22,7 +22,7 @@ export function valueOr<T, F>(fact: Known<T>, fallback: F): T | F {
 }
 
 /** A value is unknown because the host showed that the process which would report it is not running. */
-export interface NotRunning extends Unknown {
+interface NotRunning extends Unknown {
   readonly cause: 'not-running';
 }
 

@@ -15,7 +15,7 @@ export interface EtcdMetrics {
   readonly receivedBytes?: ReadonlyMap<number, number> | undefined;
 }
 
-export interface SnapshotFile {
+interface SnapshotFile {
   /** As k3s sees it: under Compose, a path in the container. */
   readonly path: string;
   /** Milliseconds since 1970. */

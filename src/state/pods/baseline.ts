@@ -39,7 +39,7 @@ export interface Workload extends NamespacedName {
 }
 
 /** Null if the key is malformed. */
-export function parseWorkload(key: string): Workload | null {
+function parseWorkload(key: string): Workload | null {
   const [, kind, namespace = '', name = ''] = KEY.exec(key) ?? [];
   return kind === undefined ? null : { kind, namespace, name };
 }
@@ -83,7 +83,7 @@ function groupPodsByWorkload({ pods, replicaSets }: PodSnapshot, node: string): 
 const countReady = (pods: readonly Pod[] = []): number => pods.filter(({ ready }) => ready).length;
 
 /** The node that is about to be taken out of service. */
-export interface BaselineTarget {
+interface BaselineTarget {
   readonly node: string;
   /** It will start as a server afterwards, so its baseline includes all of kube-system. */
   readonly startsServer: boolean;
@@ -118,7 +118,7 @@ export function computeBaseline(
  * A workload whose own object must be read. It has fewer ready pods than in the baseline, and may no longer want them.
  * Or it is a Deployment that a starting server may have edited, whose pods do not show that yet.
  */
-export interface Shortfall extends Workload {
+interface Shortfall extends Workload {
   readonly key: string;
   /** Its count in the baseline. */
   readonly before: number;

@@ -22,7 +22,7 @@ export interface NodeSelectorTerm {
   readonly matchFields?: readonly Requirement[];
 }
 
-export interface PodAffinityTerm {
+interface PodAffinityTerm {
   readonly topologyKey: string;
   readonly labelSelector?: LabelSelector;
   readonly namespaces?: readonly string[];

@@ -27,7 +27,7 @@ interface FileOnHost<File extends RecoveryRecord = RecoveryRecord> {
 }
 
 /** The file of a recovery that no server confirms. */
-export interface UnconfirmedRecovery {
+interface UnconfirmedRecovery {
   /** The inventory name of the host that has it. */
   readonly holder: string;
   readonly record: RecoveryRecord;

@@ -11,10 +11,10 @@ import type { Logger } from '../messages/logger.js';
 import { readSettings } from '../settings/settings.js';
 import { say, show } from '../terminal/print.js';
 import type { Options } from '../workstation/options.js';
-import { exportSource } from './export-source.js';
+import { exportSource } from './draft-export.js';
+import { findSources } from './find-sources.js';
 import { describeNextSteps } from './next-steps.js';
 import { checkOmitted } from './omitted-variables.js';
-import { findSources } from './sources.js';
 
 /** Returns the exit code. */
 export async function runExport(options: Options, { readInput, operator }: FrontEnd, logger: Logger): Promise<number> {

@@ -6,9 +6,9 @@ import type { Checkout } from '../inventory-editor/checkout.js';
 import { type Block, commandBlock } from '../report/block.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
-import type { Export } from './export-source.js';
+import type { Export } from './draft-export.js';
+import type { Sources } from './find-sources.js';
 import { hostsIn } from './listing.js';
-import type { Sources } from './sources.js';
 
 /** Says what the export has written, and which commands to run next. `edits` are the exports that changed. */
 export async function describeNextSteps(

@@ -14,7 +14,7 @@ import { withEdits } from '../inventory-editor/ignored-files.js';
 import { UserError } from '../messages/errors.js';
 import { isRoleVariable } from '../move/role-variables.js';
 import { formatList } from '../text/lists.js';
-import type { Export } from './export-source.js';
+import type { Export } from './draft-export.js';
 import { EXPORTED, formatExport } from './listing.js';
 
 /** Whether a variable can change what fleet-role does. */

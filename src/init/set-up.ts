@@ -13,7 +13,7 @@ import type { KeyOutcome } from './access/authorized-keys.js';
 import { describeGrant, grantAccess, planGrant } from './access/grant-access.js';
 import { SecretStore } from './access/secret-store.js';
 import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './next-steps/common-steps.js';
-import { pinSteps } from './next-steps/security-steps.js';
+import { pinSteps } from './next-steps/pin-actions.js';
 import { listDoubts, mergeSteps } from './next-steps/workflow-steps.js';
 import type { Commit } from './pull-request/commit.js';
 import { type Proposal, planProposal, propose, switchToHead } from './pull-request/open-pull-request.js';

@@ -15,9 +15,9 @@ import type { PlanInput } from './inputs/plan-inputs.js';
 import { makePlan, startingState } from './make-plan.js';
 import { joinPlans } from './outline/join-plans.js';
 import { type ClusterPlan, unguardedServers, withPreflight } from './plan.js';
-import { planSteps } from './plan-steps.js';
 import { changeApiResponses } from './prediction/api.js';
 import { asUpgradeAfterApply, isUpgradeDue } from './restart/maintenance/after-apply.js';
+import { planSteps } from './simulate-run.js';
 
 // With `fleet_role_upgrade`, an apply is two runs: the apply itself, and then an upgrade. This file plans the second
 // from the state that the first is predicted to leave.

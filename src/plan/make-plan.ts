@@ -29,10 +29,10 @@ import { observedChanges } from './outline/observed-changes.js';
 import { computePurpose } from './outline/purpose.js';
 import { withRunningVersions } from './outline/running-versions.js';
 import { type ClusterPlan, emptyPlan, unguardedServers } from './plan.js';
-import { planSteps } from './plan-steps.js';
 import type { PlannedStep } from './planned-step.js';
 import { maintenanceNotes } from './restart/maintenance/unfinished.js';
 import { offlineRefusals } from './rules/offline.js';
+import { planSteps } from './simulate-run.js';
 
 /** Plans one cluster. If `observed` is null, the plan is offline and assumes that the hosts match the base commit. */
 export function makePlan(input: PlanInput, intent: Intent, observed: Observation | null): ClusterPlan {

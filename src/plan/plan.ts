@@ -18,7 +18,7 @@ import { preflightRefusals } from './rules/preflight.js';
 // A plan is what fleet-role shows before it changes anything: for each cluster, the steps that it would take, or why it
 // refuses. It compares two commits of the inventory. The "head" is the one to apply, and the "base" is the earlier one.
 //
-// `make-plan.ts` builds a plan, and `plan-steps.ts` computes its steps.
+// `make-plan.ts` builds a plan, and `simulate-run.ts` computes its steps.
 
 export interface ClusterPlan {
   /** The cluster as declared at the head commit. */

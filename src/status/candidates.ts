@@ -7,7 +7,7 @@
 import type { Host } from '../fleet/fleet.js';
 import { formatJoinUrl } from '../fleet/join-urls.js';
 import { asEnabled } from '../fleet/topology/declare-cluster.js';
-import { planSteps } from '../plan/plan-steps.js';
+import { planSteps } from '../plan/simulate-run.js';
 import type { CheckOutcome, Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
 import type { ClusterState } from '../state/cluster-state.js';

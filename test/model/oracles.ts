@@ -2,7 +2,7 @@ import type { Mode } from '../../src/operations/command-properties.js';
 import { formatActionCommand, formatActionCommands } from '../../src/operations/remedy.js';
 import type { Step } from '../../src/operations/step.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
-import { restoresApi } from '../../src/plan/plan-steps.js';
+import { restoresApi } from '../../src/plan/simulate-run.js';
 import { formatTitle } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/formats/terminal.js';
 import { buildTerminalReport } from '../../src/report/terminal-report.js';

@@ -29,7 +29,7 @@ const RECOVERY: readonly Mutation[] = [
   },
   {
     name: 'recovery: the marker does not block an apply',
-    file: 'src/plan/recovery/blockers.ts',
+    file: 'src/plan/recovery/unfinished.ts',
     from: 'pending[0] !== undefined',
     to: 'false',
     test: modelTest('three servers.*killed'),
@@ -583,7 +583,7 @@ const SECOND_CLUSTERS: readonly Mutation[] = [
   },
   {
     name: 'recover: a cluster that answers at an unlisted server is restored',
-    file: 'src/plan/recovery/checks.ts',
+    file: 'src/plan/recovery/reset-checks.ts',
     from: '  checkNoQuorum,\n  checkNoUnlistedApi,',
     to: '  checkNoQuorum,',
     test: { file: 'test/model/unlisted-servers.test.ts', name: 'is refused without any agent' },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
-import { planSteps } from '../../src/plan/plan-steps.js';
+import { planSteps } from '../../src/plan/simulate-run.js';
 import { known, notRunning, unknown } from '../../src/state/observed/known.js';
 import { DATASTORE } from '../model/apply.js';
 import { stop, uninstall } from '../model/events.js';

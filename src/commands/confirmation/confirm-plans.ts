@@ -9,7 +9,7 @@ import { failed, OK } from '../../operations/step-result.js';
 import { workAfterSuccess } from '../../plan/apply/pending-work.js';
 import { isConverged } from '../../plan/next-steps.js';
 import { type ClusterPlan, unguardedServers } from '../../plan/plan.js';
-import { restoresApi } from '../../plan/plan-steps.js';
+import { restoresApi } from '../../plan/simulate-run.js';
 import { type Assessment, factsOf } from '../../reconcile/assess/assess.js';
 import type { StepCheck } from '../../reconcile/executor/apply-options.js';
 import { isFullyBlocked } from '../../reconcile/preflight/run-checks.js';

@@ -25,7 +25,7 @@ import {
   type Step,
 } from './common-steps.js';
 import { policySteps, registrationStep, routeDoubts } from './network-steps.js';
-import { pinSteps } from './security-steps.js';
+import { pinSteps } from './pin-actions.js';
 import { sopsSteps } from './sops-steps.js';
 import { applyCommand } from './terminal-steps.js';
 

@@ -16,9 +16,9 @@ import { findFailedNode } from '../../state/upgrade/progress.js';
 import { namesOf } from '../../text/lists.js';
 import type { PlanInput } from '../inputs/plan-inputs.js';
 import { unguardedServers } from '../plan.js';
-import { planSteps } from '../plan-steps.js';
-import { checkRecoveries } from '../recovery/blockers.js';
+import { checkRecoveries } from '../recovery/unfinished.js';
 import { clusterBlockers } from '../rules/blockers.js';
+import { planSteps } from '../simulate-run.js';
 import {
   explainInProgress,
   explainInterrupted,

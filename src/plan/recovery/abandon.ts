@@ -8,10 +8,10 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { datastoreAction, type RecoveryRequest } from '../../state/recovery/request.js';
 import { type NextSteps, runSteps, step, stop } from '../host-plan.js';
 import { checkAccess, isWritable } from './access.js';
-import { abandonRecoveryCommand, refusePending } from './blockers.js';
 import { findMovedSurvivor } from './evidence.js';
 import { planMarkerRemoval } from './files.js';
-import { addFallback, appendText, offerPowerOff } from './refusals.js';
+import { addFallback, appendText, offerPowerOff } from './reset-refusals.js';
+import { abandonRecoveryCommand, refusePending } from './unfinished.js';
 
 // Plans `fleet-role recover --abandon`, which returns the servers to their state before the recovery. Once the
 // recovered cluster may have started, its reset stands, and only the markers are removed.

@@ -4,7 +4,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { sentence } from '../../text/sentences.js';
 import { accessBlocker, datastoreUnknownBlocker, identityBlocker } from '../rules/host-blockers.js';
-import { refuseReset } from './refusals.js';
+import { refuseReset } from './reset-refusals.js';
 
 /** Why no step of a recovery can run on this host; empty if steps can. */
 export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {

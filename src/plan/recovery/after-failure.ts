@@ -3,10 +3,10 @@ import { quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { RecoveryRequest } from '../../state/recovery/request.js';
-import { abandonRecoveryCommand } from './blockers.js';
-import { forcedRecovery } from './refusals.js';
+import { forcedRecovery } from './reset-refusals.js';
 import { isAboutToRewind } from './rewind.js';
-import { findOtherSurvivor } from './survivor-checks.js';
+import { findOtherSurvivor } from './survivor-and-snapshot-checks.js';
+import { abandonRecoveryCommand } from './unfinished.js';
 
 const RETRY = 'To retry, fix that and repeat your command.';
 

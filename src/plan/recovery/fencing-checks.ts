@@ -12,7 +12,14 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../text/lists.js';
 import { checkAccess } from './access.js';
 import { inspectionOf, listUnlistedMembers, mayBeOldServer, nodeNameIn } from './evidence.js';
-import { addFallback, appendText, forcedRecovery, offerPowerOff, type ResetCheck, refuseReset } from './refusals.js';
+import {
+  addFallback,
+  appendText,
+  forcedRecovery,
+  offerPowerOff,
+  type ResetCheck,
+  refuseReset,
+} from './reset-refusals.js';
 
 // Servers of the old cluster that run after a reset can form a second cluster. Every one of them must therefore be
 // identified and fenced, or else the operator must confirm with `force-unreachable` that it is powered off.

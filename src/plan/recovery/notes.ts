@@ -10,10 +10,10 @@ import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../stat
 import { listOf, namesOf } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
 import { checkAccess, isWritable } from './access.js';
-import { describeSuperseded } from './blockers.js';
-import { checkReset } from './checks.js';
 import { inspectionOf, listUnlistedMembers, mayBeOldServer } from './evidence.js';
+import { checkReset } from './reset-checks.js';
 import { describeDisruption, findDifferingFlags, isAboutToRewind } from './rewind.js';
+import { describeSuperseded } from './unfinished.js';
 
 /** Reports the servers that an earlier recovery left behind. */
 export function supersededNotes(facts: Facts): readonly Note[] {

@@ -14,9 +14,9 @@ import { isNotRunning, valueOr } from '../../state/observed/known.js';
 import type { RecoveryRequest } from '../../state/recovery/request.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
-import { abandonRecoveryCommand } from './blockers.js';
 import { listIntactVoters, NOT_INSPECTED } from './evidence.js';
-import { type ResetCheck, refuseReset } from './refusals.js';
+import { type ResetCheck, refuseReset } from './reset-refusals.js';
+import { abandonRecoveryCommand } from './unfinished.js';
 
 // A reset can lose the latest writes, so it is refused unless quorum is lost and no start of k3s can restore it. Only a
 // rewind, whose purpose is to discard writes, is exempt.

@@ -13,8 +13,8 @@ import { planHost } from '../apply/host-steps.js';
 import { type NextSteps, refuseHost, runSteps, step, stop } from '../host-plan.js';
 import { hostBlocker, identityBlocker, versionBlocker } from '../rules/host-blockers.js';
 import { checkAccess, isWritable } from './access.js';
-import { abandonRecoveryCommand } from './blockers.js';
 import { planSuperseded } from './old-servers.js';
+import { abandonRecoveryCommand } from './unfinished.js';
 
 // The part of a recovery that follows the reset. Once the survivor responds, it points every host's join URL at a live
 // server, rejoins the other servers one at a time, and verifies every node. Role changes in the inventory are left to

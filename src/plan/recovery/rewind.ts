@@ -15,7 +15,7 @@ import { snapshotFirst } from '../etcd/snapshot.js';
 import { step } from '../host-plan.js';
 import { versionBlocker } from '../rules/host-blockers.js';
 import { isWritable } from './access.js';
-import { type ResetCheck, refuseReset } from './refusals.js';
+import { type ResetCheck, refuseReset } from './reset-refusals.js';
 
 // A rewind restores a snapshot although the cluster has quorum, for example after a namespace was deleted by mistake.
 // It differs from any other restore only until it has stopped the servers, and this file has those differences.

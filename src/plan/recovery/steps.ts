@@ -12,14 +12,14 @@ import { listOf } from '../../text/lists.js';
 import { type NextSteps, runSteps, step, stop } from '../host-plan.js';
 import { planAbandonment } from './abandon.js';
 import { isWritable } from './access.js';
-import { abandonRecoveryCommand, checkRecoveryFiles, refusePending } from './blockers.js';
-import { checkReset, expectedIdentity } from './checks.js';
 import { inspectionOf } from './evidence.js';
 import { planMarker, planMarkerRemoval, planRecoveryFiles } from './files.js';
 import { planShutdown } from './old-servers.js';
 import { planRebuild } from './rebuild.js';
+import { checkReset, expectedIdentity } from './reset-checks.js';
 import { planLastSnapshot } from './rewind.js';
-import { checkSurvivorAccess } from './survivor-checks.js';
+import { checkSurvivorAccess } from './survivor-and-snapshot-checks.js';
+import { abandonRecoveryCommand, checkRecoveryFiles, refusePending } from './unfinished.js';
 
 // Plans `fleet-role recover HOST`, which rebuilds a cluster that has lost quorum from one server, the survivor. Each
 // stage ends on every server before the next begins:

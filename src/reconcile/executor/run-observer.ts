@@ -7,7 +7,7 @@
 // While nodes restart one after another, a complete observation leaves out the idle agents (see idle-agents.ts).
 
 import type { Step } from '../../operations/step.js';
-import { restoresApi } from '../../plan/plan-steps.js';
+import { restoresApi } from '../../plan/simulate-run.js';
 import { listPendingReplacements } from '../../state/lost-hosts/dead-voters.js';
 import type { HostObservation } from '../../state/observed/host.js';
 import type { DoneStep } from '../../state/observed/observation.js';

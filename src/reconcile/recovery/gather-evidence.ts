@@ -3,7 +3,7 @@
 
 import type { Host } from '../../fleet/fleet.js';
 import { isWritable } from '../../plan/recovery/access.js';
-import { expectedIdentity } from '../../plan/recovery/checks.js';
+import { expectedIdentity } from '../../plan/recovery/reset-checks.js';
 import { recoveryId } from '../../plan/recovery/steps.js';
 import { canProbe } from '../../preflight/scope.js';
 import { runningMajority } from '../../state/etcd/regaining-quorum.js';

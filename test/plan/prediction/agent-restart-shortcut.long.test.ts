@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { nextSteps } from '../../../src/plan/next-steps.js';
-import { planSteps, simulateStep } from '../../../src/plan/plan-steps.js';
+import { planSteps, simulateStep } from '../../../src/plan/simulate-run.js';
 import { isAboutToAdopt } from '../../../src/state/adoption.js';
 import type { ClusterState } from '../../../src/state/cluster-state.js';
 import { Facts } from '../../../src/state/facts.js';

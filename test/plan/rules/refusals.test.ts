@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { REFUSAL_CODES, type RefusalCode } from '../../../src/operations/refusal.js';
-import { planSteps } from '../../../src/plan/plan-steps.js';
+import { planSteps } from '../../../src/plan/simulate-run.js';
 import type { ClusterState, Intent } from '../../../src/state/cluster-state.js';
 import type { NodeObservation, ServerObservation } from '../../../src/state/observed/cluster.js';
 import type { ReachedHost } from '../../../src/state/observed/host.js';

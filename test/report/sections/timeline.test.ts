@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planSteps } from '../../../src/plan/plan-steps.js';
+import { planSteps } from '../../../src/plan/simulate-run.js';
 import { drawTimeline } from '../../../src/report/sections/timeline.js';
 import type { State } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';

@@ -16,9 +16,9 @@ import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '.
 import { listOf } from '../../text/lists.js';
 import { capitalize } from '../../text/sentences.js';
 import { checkAccess } from './access.js';
-import { abandonRecoveryCommand, describeSuperseded } from './blockers.js';
 import { findMovedSurvivor, inspectionOf, listIntactVoters, NOT_INSPECTED } from './evidence.js';
-import { appendText, forcedRecovery, offerAbandonment, type ResetCheck, refuseReset } from './refusals.js';
+import { appendText, forcedRecovery, offerAbandonment, type ResetCheck, refuseReset } from './reset-refusals.js';
+import { abandonRecoveryCommand, describeSuperseded } from './unfinished.js';
 
 // The survivor is the server that the operator names to rebuild the cluster from. These checks ask whether it is a
 // server of this cluster, and whether the source is usable. The source is its own database, or a snapshot on it.

@@ -7,7 +7,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { RecoveryRequest } from '../../state/recovery/request.js';
 import { namesOf } from '../../text/lists.js';
-import { abandonRecoveryCommand } from './blockers.js';
+import { abandonRecoveryCommand } from './unfinished.js';
 
 // What the checks before a reset share: their type, and the functions that build their refusals.
 

@@ -3,8 +3,8 @@ import { computeExportChecksum, exportPathOf } from '../inventory/exports.js';
 import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
 import { UserError } from '../messages/errors.js';
 import { listInventory } from './ansible.js';
+import type { Sources } from './find-sources.js';
 import { contribution, formatExport, hostsIn, type Listing } from './listing.js';
-import type { Sources } from './sources.js';
 
 export interface Export extends FileEdit {
   /** What Ansible listed, including the variables that the file omits. */

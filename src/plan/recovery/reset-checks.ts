@@ -14,7 +14,7 @@ import {
   checkUnlistedMembers,
 } from './fencing-checks.js';
 import { checkNoQuorum, checkNotRepeated, checkNotRestorable, checkQuorumKnown } from './quorum-checks.js';
-import { type ResetCheck, refuseReset } from './refusals.js';
+import { type ResetCheck, refuseReset } from './reset-refusals.js';
 import { checkRewind } from './rewind.js';
 import {
   checkSameCluster,
@@ -24,7 +24,7 @@ import {
   checkSurvivorAccess,
   checkUsableServer,
   findOtherSurvivor,
-} from './survivor-checks.js';
+} from './survivor-and-snapshot-checks.js';
 
 // The reasons not to reset a cluster from the survivor, which is the server that the operator has named. All are
 // checked before the first write, and again in each round until the reset is done.

@@ -310,11 +310,11 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(283), __webpack_require__.e(697), __webpack_require__.e(910)]).then(__webpack_require__.bind(__webpack_require__, 44910));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(283), __webpack_require__.e(697), __webpack_require__.e(199)]).then(__webpack_require__.bind(__webpack_require__, 75199));
             return runInit(options, context, logger);
         }
         case 'export': {
-            const { runExport } = await Promise.all(/* import() */[__webpack_require__.e(283), __webpack_require__.e(70)]).then(__webpack_require__.bind(__webpack_require__, 27070));
+            const { runExport } = await Promise.all(/* import() */[__webpack_require__.e(283), __webpack_require__.e(571)]).then(__webpack_require__.bind(__webpack_require__, 19571));
             return runExport(options, context, logger);
         }
         case 'move': {

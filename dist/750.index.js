@@ -10075,7 +10075,6 @@ async function readFleets(repository, { requested, files, ignoredInventory, base
         newerCommits,
         changedFilesAt: async (one, other) => listEditedFiles(await reader.readEarlierCommit(one), other ? await reader.readEarlierCommit(other) : atHead),
         sameInventory: atBase !== null && changed.length === 0,
-        changedFiles: changed,
         uncommitted: () => listUncommittedFiles(repository, reader, atHead, settings),
         testMerge,
         movedBase,
@@ -10520,12 +10519,12 @@ function describeWait(facts, refused) {
 
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
 var step_properties = __webpack_require__(33378);
-// EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
-var plan_steps = __webpack_require__(16580);
 // EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
 var rewind = __webpack_require__(97860);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
 var roll_back = __webpack_require__(64738);
+// EXTERNAL MODULE: ./lib/plan/simulate-run.js + 2 modules
+var simulate_run = __webpack_require__(19359);
 // EXTERNAL MODULE: ./lib/preflight/scope.js + 2 modules
 var preflight_scope = __webpack_require__(94080);
 // EXTERNAL MODULE: ./lib/system/running-time.js
@@ -10620,7 +10619,7 @@ class PreflightGate {
         return this.latest.results.flatMap(({ effect, bindsRepair, hosts }) => effect === 'blocks' && bindsRepair ? hosts : []);
     }
     async check(scope) {
-        const changingHosts = new Set(scope.changing.map(({ name }) => name));
+        const changingHosts = new Set((0,lists/* namesOf */.eZ)(scope.changing));
         const followsServerRestart = scope.restartedServers.length > 0;
         const drainedReplacements = listDrainedReplacements(scope);
         const earlier = this.#checked;
@@ -11059,7 +11058,7 @@ class RunObserver {
         this.#options = options;
         this.#completedAt = view.assessment.observed.time ?? options.clock();
         this.#hasSlept = (0,running_time/* sleptFromNow */.Zb)(options);
-        this.#lacksBase = (0,plan_steps/* restoresApi */.On)(steps.remaining);
+        this.#lacksBase = (0,simulate_run/* restoresApi */.On)(steps.remaining);
     }
     get hasReusedHosts() {
         return this.#hasReusedHosts;
@@ -12407,7 +12406,7 @@ async function authorizeOrAbort({ view, outcome, options }, step) {
     return result.ok;
 }
 function startStep(run, batch, step) {
-    const { after, voters } = (0,plan_steps/* simulateStep */.RI)(step, batch.predicted);
+    const { after, voters } = (0,simulate_run/* simulateStep */.RI)(step, batch.predicted);
     batch.predicted = after;
     const isRollback = run.view.rollback !== null;
     const running = run.steps.start({ ...step, number: 0, voters, state: 'to-come', isRollback });
@@ -12628,7 +12627,7 @@ async function converge(run) {
     let next;
     let retryDeadline = null;
     while (mayTakeSteps(run)) {
-        next = (0,plan_steps/* planRound */.uB)(view.state);
+        next = (0,simulate_run/* planRound */.uB)(view.state);
         if (!observer.isFreshEnoughFor(next.steps)) {
             await observer.observeServers(next.steps);
             continue;
@@ -12657,7 +12656,7 @@ async function converge(run) {
         await sleep(REFUSAL_POLL_MILLISECONDS);
         await observer.observeEverything();
     }
-    return (next ?? (0,plan_steps/* planRound */.uB)(view.state)).refused;
+    return (next ?? (0,simulate_run/* planRound */.uB)(view.state)).refused;
 }
 async function executeOrAcquireLock(run, batch) {
     const stopsApi = (0,rewind/* stopsWorkingCluster */.n5)(run.view.facts(), batch);
@@ -12681,9 +12680,9 @@ async function planAgain({ view, observer, outcome }, batch) {
     if (!outcome.allowed.continues)
         return [];
     const summarize = (steps) => [view.facts().members.isApiUp, ...steps.map(step_properties/* confirmationKey */.bK)].join();
-    const before = summarize((0,plan_steps/* planRound */.uB)(view.state).steps);
+    const before = summarize((0,simulate_run/* planRound */.uB)(view.state).steps);
     await observer.renew(batch);
-    const { steps } = (0,plan_steps/* planRound */.uB)(view.state);
+    const { steps } = (0,simulate_run/* planRound */.uB)(view.state);
     if (summarize(steps) !== before)
         return [];
     const admitted = new Set(batch.map(step_properties/* confirmationKey */.bK));
@@ -12818,7 +12817,7 @@ function limitToConfirmed(confirmed, options = { hasStarted: false }) {
             return step_result.OK;
         }
         const needs = `needs the step "${(0,step_descriptions/* describeStep */.E)(unconfirmed)}"`;
-        if (hasStarted && (0,plan_steps/* restoresApi */.On)({ steps: confirmed }))
+        if (hasStarted && (0,simulate_run/* restoresApi */.On)({ steps: confirmed }))
             return (0,step_result/* failed */.g)(`The API is back. The cluster also ${needs}, which could not be planned in the outage and was not confirmed.`);
         return (0,step_result/* failed */.g)(`The cluster changed after the plan was confirmed, and now ${needs}.`);
     };
@@ -13167,10 +13166,7 @@ function selectForNodeOperation(context) {
 async function drain(request) {
     const context = selectForNodeOperation(request);
     await checkSource(context);
-    return (0,clients/* withClients */.B)(context, async (access) => {
-        const assessments = await access.assessAll();
-        return reconcileFleet(context, access, assessments);
-    });
+    return (0,clients/* withClients */.B)(context, async (access) => reconcileFleet(context, access, await access.assessAll()));
 }
 
 // EXTERNAL MODULE: ./lib/diagnosis/views/drift.js
@@ -13801,12 +13797,12 @@ function selectCluster(context, host) {
 var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
 var manual_actions = __webpack_require__(38044);
-// EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
-var recovery_blockers = __webpack_require__(2776);
-// EXTERNAL MODULE: ./lib/plan/recovery/refusals.js
-var refusals = __webpack_require__(13570);
-// EXTERNAL MODULE: ./lib/plan/recovery/survivor-checks.js
-var survivor_checks = __webpack_require__(54927);
+// EXTERNAL MODULE: ./lib/plan/recovery/reset-refusals.js
+var reset_refusals = __webpack_require__(26148);
+// EXTERNAL MODULE: ./lib/plan/recovery/survivor-and-snapshot-checks.js
+var survivor_and_snapshot_checks = __webpack_require__(34826);
+// EXTERNAL MODULE: ./lib/plan/recovery/unfinished.js + 1 modules
+var recovery_unfinished = __webpack_require__(54257);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/after-failure.js
 
 
@@ -13820,18 +13816,18 @@ function adviseAfterFailure(facts, request, { action, host }) {
         return [
             `The recovery is abandoned, but not every server has started. For the next step, run ${(0,operations_remedy/* quoteCommands */.PH)(operations_remedy/* STATUS */.XQ)}.`,
         ];
-    if (action === 'snapshot' && (0,rewind/* isAboutToRewind */.oR)(facts) && facts.members.recoveries.pending.length === 0)
+    if (action === 'snapshot' && (0,rewind/* isAboutToRewind */.oR)(facts) && !facts.members.recoveries.isUnfinished)
         return [RETRY, 'If no snapshot can be saved, first stop k3s on every server.'];
     const survivor = facts.host(facts.state.intent.host ?? '');
     if (action === 'mark-recovery' && survivor !== undefined && host !== survivor.name)
-        return [RETRY, (0,manual_actions/* describePowerOff */.A8)([host], `run ${(0,operations_remedy/* quoteCommands */.PH)((0,refusals/* forcedRecovery */.h1)(survivor, request))}.`)];
+        return [RETRY, (0,manual_actions/* describePowerOff */.A8)([host], `run ${(0,operations_remedy/* quoteCommands */.PH)((0,reset_refusals/* forcedRecovery */.h1)(survivor, request))}.`)];
     if (action !== 'reset-cluster')
         return null;
-    const other = request.rewinds ? undefined : (0,survivor_checks/* findOtherSurvivor */._t)(facts, request);
+    const other = request.rewinds ? undefined : (0,survivor_and_snapshot_checks/* findOtherSurvivor */._t)(facts, request);
     const next = other === undefined ? operations_remedy/* STATUS */.XQ : { kind: 'recover', host: other.name };
     const source = request.snapshot === null ? `the datastore on ${host}` : 'the snapshot';
     return [
-        `If ${source} is damaged, run ${(0,operations_remedy/* quoteCommands */.PH)((0,recovery_blockers/* abandonRecoveryCommand */.Kb)(facts, host), next)}.`,
+        `If ${source} is damaged, run ${(0,operations_remedy/* quoteCommands */.PH)((0,recovery_unfinished/* abandonRecoveryCommand */.Kb)(facts, host), next)}.`,
         'If the error has another cause, fix it and repeat your command, which continues the recovery.',
     ];
 }
@@ -13840,8 +13836,8 @@ function adviseAfterFailure(facts, request, { action, host }) {
 var leaderless = __webpack_require__(7159);
 // EXTERNAL MODULE: ./lib/plan/recovery/access.js
 var recovery_access = __webpack_require__(17457);
-// EXTERNAL MODULE: ./lib/plan/recovery/checks.js + 2 modules
-var checks = __webpack_require__(63713);
+// EXTERNAL MODULE: ./lib/plan/recovery/reset-checks.js + 2 modules
+var reset_checks = __webpack_require__(32622);
 // EXTERNAL MODULE: ./lib/plan/recovery/steps.js + 1 modules
 var steps = __webpack_require__(52260);
 // EXTERNAL MODULE: ./lib/state/etcd/regaining-quorum.js
@@ -13895,7 +13891,7 @@ async function inspectOutage(facts, options, clients) {
 }
 async function inspectWorkingCluster(facts, options, clients) {
     const inspected = await inspectHosts(facts, options, clients);
-    const members = facts.members.all.map(({ name }) => name);
+    const members = (0,lists/* namesOf */.eZ)(facts.members.all);
     const datastores = new Map();
     for (const [name, found] of inspected.datastores)
         datastores.set(name, found.kind === 'known' ? (0,known/* known */.eO)({ ...found.value, members }) : found);
@@ -13914,7 +13910,7 @@ async function inspectHosts(facts, { snapshot, timeoutSeconds }, clients) {
             authority = await clients.hosts.authority(host.host);
         }
         else if (isSurvivor || host.hasEtcdDatastore) {
-            const query = { snapshot: isSurvivor ? snapshot : null, identity: (0,checks/* expectedIdentity */.z)(facts, host), timeoutSeconds };
+            const query = { snapshot: isSurvivor ? snapshot : null, identity: (0,reset_checks/* expectedIdentity */.z)(facts, host), timeoutSeconds };
             const datastore = await clients.hosts.inspectDatastore(host.host, query);
             datastores.set(host.name, datastore);
             authority = (0,known/* valueOr */.dd)(datastore, null)?.authority ?? null;
@@ -14060,10 +14056,7 @@ async function rejoin(request) {
     requireManagedServer(request);
     const context = { ...request, inputs: listClustersOfHost(request) };
     await checkSource(context);
-    return (0,clients/* withClients */.B)(context, async (access) => {
-        const assessments = await access.assessAll();
-        return reconcileFleet(context, access, assessments);
-    });
+    return (0,clients/* withClients */.B)(context, async (access) => reconcileFleet(context, access, await access.assessAll()));
 }
 function requireManagedServer({ fleets, settings }) {
     for (const { isEnabled, name, hosts } of fleets.head.clusters) {
@@ -14714,9 +14707,12 @@ var k3s_version = __webpack_require__(50278);
 var check = __webpack_require__(43719);
 // EXTERNAL MODULE: ./lib/state/state-record.js
 var state_record = __webpack_require__(28220);
+// EXTERNAL MODULE: ./lib/state/upgrade/progress.js
+var progress = __webpack_require__(27611);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
 ;// CONCATENATED MODULE: ./lib/plan/merge-basis.js
+
 
 
 
@@ -14768,14 +14764,13 @@ function mayBeRepair({ desired, changes }, record) {
     const { versionChanges = [] } = desired.cluster;
     if (repairsHost || (versionChanges.length === 0 && (0,state_record/* listMarked */.X)(record, 'blocked').length > 0))
         return true;
-    const isAmong = (version, releases) => releases.some((each) => !(0,k3s_version/* versionsDiffer */.Oi)(each, version));
-    const running = [...new Set([...record.nodes.values()].flatMap(({ release }) => release ?? []))];
+    const runs = (version) => [...record.nodes.values()].some(({ release }) => (0,progress/* isAmong */.FB)(version, release));
     return versionChanges.some(({ from, to }) => {
         if (from === null || to === null)
             return false;
         if ((0,k3s_version/* isOlderThan */.UM)(to, from))
-            return isAmong(to, running) || !isAmong(to, record.halted?.split(', ') ?? []);
-        return isAmong(to, running);
+            return runs(to) || !(0,progress/* isAmong */.FB)(to, record.halted);
+        return runs(to);
     });
 }
 
@@ -17487,13 +17482,13 @@ function describeAgentInstallation(facts, host) {
     if (workingServer === undefined)
         return null;
     const neededServers = (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(host.host).addsWithFullRun ? cluster.servers : [cluster.bootstrap ?? workingServer.name];
-    const downServers = neededServers.filter((name) => !members.apiServers.some((server) => server.name === name));
+    const downServers = neededServers.filter((name) => !members.servesApi(name));
     const declaredUrl = host.host.joinUrlFile ?? '';
     const isDeclaredUrlUsable = !joinUrls.isDead(declaredUrl) && joinUrls.targetOf(declaredUrl)?.answersSsh !== false;
     if (downServers.length === 0 && isDeclaredUrlUsable)
         return (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .addAgents */ .K3)([host.host]);
     const canRepairFirstServer = downServers.some((name) => name === cluster.bootstrap && facts.host(name)?.answersSsh);
-    if (canRepairFirstServer || members.recoveries.pending.length > 0)
+    if (canRepairFirstServer || members.recoveries.isUnfinished)
         return null;
     const url = joinUrls.desiredFor(host);
     const address = (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_10__/* .parseJoinUrl */ .lg)(url)?.host;
@@ -22638,7 +22633,7 @@ function describeErasableSettings(file, inventory, nodes) {
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
 /* harmony import */ var _discovery_collection_groups_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60438);
 /* harmony import */ var _discovery_group_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35143);
-/* harmony import */ var _topology_misspellings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37228);
+/* harmony import */ var _topology_variable_typos_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37716);
 
 
 
@@ -22671,10 +22666,10 @@ function noClusterProblem(path, candidate) {
     const names = ['all', ...named.map(({ name }) => name)];
     const withCount = (name) => `${name} (${candidate?.inventory.groups.namesOf(name).length ?? 0})`;
     const shown = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .listNames */ .Zv)(names, MAX_LISTED_GROUPS, withCount);
-    const isTypo = (name) => (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleGroupName */ .UL)(name) === null && SERVER_GROUP_NAMES.some((word) => (0,_topology_misspellings_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(name, word));
+    const isTypo = (name) => (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleGroupName */ .UL)(name) === null && SERVER_GROUP_NAMES.some((word) => (0,_topology_variable_typos_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(name, word));
     const typo = named.find(({ name }) => isTypo(name));
     if (typo !== undefined) {
-        const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => (0,_topology_misspellings_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(typo.name, word))} instead of ${typo.name}?`;
+        const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => (0,_topology_variable_typos_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(typo.name, word))} instead of ${typo.name}?`;
         return { code: 'no-cluster', message, namesFile: true, file: path };
     }
     const sites = candidate === null ? [] : (0,_discovery_collection_groups_js__WEBPACK_IMPORTED_MODULE_2__/* .likelyCollectionGroups */ .Jy)(candidate.inventory);
@@ -24215,10 +24210,10 @@ function listExclusiveResources(host) {
     ];
 }
 
-// EXTERNAL MODULE: ./lib/fleet/topology/misspellings.js
-var misspellings = __webpack_require__(37228);
 // EXTERNAL MODULE: ./lib/fleet/topology/validate.js
 var validate = __webpack_require__(59384);
+// EXTERNAL MODULE: ./lib/fleet/topology/variable-typos.js
+var variable_typos = __webpack_require__(37716);
 ;// CONCATENATED MODULE: ./lib/fleet/topology/typos.js
 
 
@@ -24226,7 +24221,7 @@ var validate = __webpack_require__(59384);
 
 
 function typoProblems(inventory, hosts) {
-    return (0,validate/* mergeByLocation */.Dr)([
+    return (0,validate/* mergeByLocation */.D)([
         ...misspeltVariables(inventory, hosts),
         ...hosts.flatMap(variableAsHost),
         ...hosts.flatMap(malformedAddress),
@@ -24240,7 +24235,7 @@ function typoWarnings(inventory, hosts, hasExplicitGroups) {
 function misspeltVariables(inventory, hosts) {
     const names = new Set(hosts.flatMap(({ name }) => inventory.namesOf(name)));
     return [...names].flatMap((written) => {
-        const intended = (0,misspellings/* intendedVariable */.I)(written);
+        const intended = (0,variable_typos/* intendedVariable */.I)(written);
         if (intended === null)
             return [];
         const message = `${written} has no effect. Did you mean ${intended}? Correct the name or remove the line.`;
@@ -24271,7 +24266,7 @@ function misspeltGroups({ groups }) {
     const lettersOf = (word) => [...word].sort().join('');
     return groups.named.flatMap(({ name, location }) => {
         const [, prefix = '', written = ''] = /^((?:k3s|k8s|kube)[_-])?(.*)$/.exec(name) ?? [];
-        const word = ROLE_WORDS.find((each) => (0,misspellings/* isOneTypo */.j)(written, each) && (!each.startsWith('node') || lettersOf(each) === lettersOf(written)));
+        const word = ROLE_WORDS.find((each) => (0,variable_typos/* isOneTypo */.j)(written, each) && (!each.startsWith('node') || lettersOf(each) === lettersOf(written)));
         if (word === undefined || (0,group_names/* parseRoleGroupName */.UL)(name) !== null)
             return [];
         const message = `The group ${name} assigns no role, and your playbook may skip its hosts. Did you mean ${prefix}${word}?`;
@@ -24309,7 +24304,7 @@ function credentialsAsSettings({ confidential }, hosts) {
         const message = `${name} takes its value from a password or a token. Check which variable its template names.`;
         return { code: 'bad-value', message, ...reader.location(name), hosts: [host] };
     }));
-    return (0,validate/* mergeByLocation */.Dr)(found);
+    return (0,validate/* mergeByLocation */.D)(found);
 }
 
 ;// CONCATENATED MODULE: ./lib/fleet/topology/unread-settings.js
@@ -24352,7 +24347,7 @@ function garbledValues(inventory, hosts) {
         line,
         hosts: [host.name],
     }))));
-    return (0,validate/* mergeByLocation */.Dr)(found);
+    return (0,validate/* mergeByLocation */.D)(found);
 }
 const SHARED_ADDRESS = /(?:^|_)(?:(?:kube)?vip|virtual_(?:ip|ipaddress|address)|floating_ip|endpoint|lb|load_?balancer|registration|server_url|k3s_url)(?:_|$)/i;
 const API = /(?:^|_)(?:k3s|k8s|kube\w*|api(?:server)?|control_?plane|cluster|master|keepalived)(?:_|$)|^(?:vip|virtual|lb)(?:_|$)/i;
@@ -24422,7 +24417,7 @@ function undeclaredEndpoint(shared) {
 const MAX_HOSTS = 1000;
 function declareClusters(inventory, inputs) {
     const found = (0,find_clusters/* findClusters */.l)(inventory, inputs);
-    const encrypted = (0,validate/* mergeByLocation */.Dr)(encryptedRoleProblems(inventory));
+    const encrypted = (0,validate/* mergeByLocation */.D)(encryptedRoleProblems(inventory));
     if (found.length === 0 && encrypted.length > 0) {
         return { clusters: [unreadableCluster(discovered_cluster/* DEFAULT_CLUSTER_NAME */.pb, encrypted)], isCertain: true };
     }
@@ -24972,7 +24967,7 @@ function declareCluster(found, declared, problems) {
     const allProblems = [
         ...problems,
         ...apiPort.problems,
-        ...(0,validate/* clusterProblems */.xC)({ found, declared, settings, roles: roles.roles, bootstrap, servers, joinUrl }),
+        ...(0,validate/* clusterProblems */.x)({ found, declared, settings, roles: roles.roles, bootstrap, servers, joinUrl }),
     ];
     const listWarnings = () => [
         ...evenServers(found, servers),
@@ -25055,68 +25050,6 @@ function mergeLists(lists) {
 
 /***/ }),
 
-/***/ 37228:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: () => (/* binding */ intendedVariable),
-/* harmony export */   j: () => (/* binding */ isOneTypo)
-/* harmony export */ });
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
-
-const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
-const ABBREVIATIONS = {
-    role: 'node_role',
-    controller: 'role_controller',
-    eligible: 'voter_eligible',
-    pinned: 'voter_pinned',
-};
-function intendedVariable(name) {
-    if ((0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(name))
-        return null;
-    const lowerCase = name.toLowerCase();
-    if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && (0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(lowerCase))
-        return lowerCase;
-    return completeMissingWord(name) ?? correctOneTypo(name);
-}
-function completeMissingWord(name) {
-    if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name))
-        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + name;
-    if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name))
-        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez;
-    if (!name.startsWith('github_runner_'))
-        return null;
-    const written = name.replace(/^github_runner_(?:cluster_)?/, '');
-    const short = ABBREVIATIONS[written] ?? written;
-    return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .COLLECTION_VARIABLES */ .VP.includes(short) ? _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + short : null;
-}
-function correctOneTypo(name) {
-    const firstWord = (text) => text.slice(0, text.indexOf('_'));
-    const isIntended = (known) => {
-        if (!PREFIXED.test(known) && firstWord(known) !== firstWord(name))
-            return false;
-        if (name === `${known}s` && !name.startsWith('github_runner_'))
-            return false;
-        return isOneTypo(name, known);
-    };
-    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .CURRENT_VARIABLES */ .UZ].find(isIntended) ?? null;
-}
-function isOneTypo(written, intended) {
-    let start = 0;
-    while (start < written.length && written[start] === intended[start])
-        start++;
-    let end = 0;
-    const limit = Math.min(written.length, intended.length) - start;
-    while (end < limit && written.at(-1 - end) === intended.at(-1 - end))
-        end++;
-    const left = written.slice(start, written.length - end);
-    const right = intended.slice(start, intended.length - end);
-    return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
-}
-
-
-/***/ }),
-
 /***/ 92151:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -25181,10 +25114,9 @@ function textOf({ reader }, short) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dr: () => (/* binding */ mergeByLocation),
-/* harmony export */   xC: () => (/* binding */ clusterProblems)
+/* harmony export */   D: () => (/* binding */ mergeByLocation),
+/* harmony export */   x: () => (/* binding */ clusterProblems)
 /* harmony export */ });
-/* unused harmony export isDnsName */
 /* harmony import */ var _inventory_value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(17969);
 /* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6599);
 /* harmony import */ var _join_urls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(88721);
@@ -25331,6 +25263,68 @@ function isDnsName(text) {
 }
 function problemAtVariable(host, code, short, message, hosts = [host.name]) {
     return { code, message, ...host.read.reader.location(_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3 + short), hosts };
+}
+
+
+/***/ }),
+
+/***/ 37716:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   I: () => (/* binding */ intendedVariable),
+/* harmony export */   j: () => (/* binding */ isOneTypo)
+/* harmony export */ });
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
+
+const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
+const ABBREVIATIONS = {
+    role: 'node_role',
+    controller: 'role_controller',
+    eligible: 'voter_eligible',
+    pinned: 'voter_pinned',
+};
+function intendedVariable(name) {
+    if ((0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(name))
+        return null;
+    const lowerCase = name.toLowerCase();
+    if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && (0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(lowerCase))
+        return lowerCase;
+    return completeMissingWord(name) ?? correctOneTypo(name);
+}
+function completeMissingWord(name) {
+    if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name))
+        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + name;
+    if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name))
+        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez;
+    if (!name.startsWith('github_runner_'))
+        return null;
+    const written = name.replace(/^github_runner_(?:cluster_)?/, '');
+    const short = ABBREVIATIONS[written] ?? written;
+    return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .COLLECTION_VARIABLES */ .VP.includes(short) ? _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + short : null;
+}
+function correctOneTypo(name) {
+    const firstWord = (text) => text.slice(0, text.indexOf('_'));
+    const isIntended = (known) => {
+        if (!PREFIXED.test(known) && firstWord(known) !== firstWord(name))
+            return false;
+        if (name === `${known}s` && !name.startsWith('github_runner_'))
+            return false;
+        return isOneTypo(name, known);
+    };
+    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .CURRENT_VARIABLES */ .UZ].find(isIntended) ?? null;
+}
+function isOneTypo(written, intended) {
+    let start = 0;
+    while (start < written.length && written[start] === intended[start])
+        start++;
+    let end = 0;
+    const limit = Math.min(written.length, intended.length) - start;
+    while (end < limit && written.at(-1 - end) === intended.at(-1 - end))
+        end++;
+    const left = written.slice(start, written.length - end);
+    const right = intended.slice(start, intended.length - end);
+    return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
 }
 
 
@@ -31001,7 +30995,6 @@ function listTokenLikeSecrets({ secrets }) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   s: () => (/* binding */ createSops)
 /* harmony export */ });
-/* unused harmony export withAgeKeysOnly */
 /* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48161);
@@ -31284,49 +31277,49 @@ function isRecordOf(record, { mode, host }) {
 /* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98474);
 
 const STEP_PROPERTIES = {
-    'install-guards': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
-    'write-join-url': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
-    'write-tls-sans': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
-    'protect-secrets': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
-    'clean-agent': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
-    'write-role': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-    'write-identity': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
-    'prepare-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'prepares', service: null },
-    'start-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: 'starts' },
-    'stop-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'stops' },
-    'restart-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'restarts' },
-    'set-datastore-aside': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'discards', service: null },
-    'carry-volumes': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-    'purge-keys': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-    'remove-guards': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-    'mark-recovery': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-    'unmark-recovery': { runsOn: 'host', phase: 'records', disrupts: null, membership: null, service: null },
-    'record-recovery': { runsOn: 'host', phase: 'records', disrupts: null, membership: null, service: null },
-    'back-up-datastore': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-    'reset-cluster': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'resets', service: null },
-    'undo-reset': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-    snapshot: { runsOn: 'cluster', phase: 'records', disrupts: null, membership: null, service: null },
-    drain: { runsOn: 'cluster', phase: 'drain', disrupts: 'pods', membership: null, service: null },
-    'record-node': { runsOn: 'cluster', phase: 'drain', disrupts: null, membership: null, service: null },
-    'take-out': { runsOn: 'cluster', phase: 'change', disrupts: 'pods', membership: null, service: null },
-    'take-back': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    uncordon: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'await-workloads': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'remove-member': { runsOn: 'cluster', phase: 'change', disrupts: 'member', membership: 'removes', service: null },
-    'confirm-removed': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: 'confirms', service: null },
-    'cancel-removal': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'delete-node': { runsOn: 'cluster', phase: 'change', disrupts: 'node', membership: 'removes', service: null },
-    'await-voter': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: 'joins', service: 'awaits' },
-    'await-ready': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: 'awaits' },
-    settle: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'sync-labels': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'sync-taints': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'reset-node-password': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'clean-node': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
-    'run-command': { runsOn: 'runner', phase: 'change', disrupts: 'service', membership: null, service: 'restarts' },
-    'await-deadline': { runsOn: 'runner', phase: 'change', disrupts: null, membership: null, service: null },
-    'record-maintenance': { runsOn: 'runner', phase: 'records', disrupts: null, membership: null, service: null },
-    'end-maintenance': { runsOn: 'runner', phase: 'records', disrupts: null, membership: null, service: null },
+    'install-guards': { runsOn: 'host', phase: 'files' },
+    'write-join-url': { runsOn: 'host', phase: 'files' },
+    'write-tls-sans': { runsOn: 'host', phase: 'cleanup' },
+    'protect-secrets': { runsOn: 'host', phase: 'files' },
+    'clean-agent': { runsOn: 'host', phase: 'cleanup' },
+    'write-role': { runsOn: 'host', phase: 'change' },
+    'write-identity': { runsOn: 'host', phase: 'cleanup' },
+    'prepare-service': { runsOn: 'host', phase: 'change', membership: 'prepares' },
+    'start-service': { runsOn: 'host', phase: 'change', service: 'starts' },
+    'stop-service': { runsOn: 'host', phase: 'change', disrupts: 'service', service: 'stops' },
+    'restart-service': { runsOn: 'host', phase: 'change', disrupts: 'service', service: 'restarts' },
+    'set-datastore-aside': { runsOn: 'host', phase: 'change', membership: 'discards' },
+    'carry-volumes': { runsOn: 'host', phase: 'change' },
+    'purge-keys': { runsOn: 'host', phase: 'change' },
+    'remove-guards': { runsOn: 'host', phase: 'change' },
+    'mark-recovery': { runsOn: 'host', phase: 'change' },
+    'unmark-recovery': { runsOn: 'host', phase: 'records' },
+    'record-recovery': { runsOn: 'host', phase: 'records' },
+    'back-up-datastore': { runsOn: 'host', phase: 'change' },
+    'reset-cluster': { runsOn: 'host', phase: 'change', membership: 'resets' },
+    'undo-reset': { runsOn: 'host', phase: 'change' },
+    snapshot: { runsOn: 'cluster', phase: 'records' },
+    drain: { runsOn: 'cluster', phase: 'drain', disrupts: 'pods' },
+    'record-node': { runsOn: 'cluster', phase: 'drain' },
+    'take-out': { runsOn: 'cluster', phase: 'change', disrupts: 'pods' },
+    'take-back': { runsOn: 'cluster', phase: 'change' },
+    uncordon: { runsOn: 'cluster', phase: 'change' },
+    'await-workloads': { runsOn: 'cluster', phase: 'change' },
+    'remove-member': { runsOn: 'cluster', phase: 'change', disrupts: 'member', membership: 'removes' },
+    'confirm-removed': { runsOn: 'cluster', phase: 'change', membership: 'confirms' },
+    'cancel-removal': { runsOn: 'cluster', phase: 'change' },
+    'delete-node': { runsOn: 'cluster', phase: 'change', disrupts: 'node', membership: 'removes' },
+    'await-voter': { runsOn: 'cluster', phase: 'change', membership: 'joins', service: 'awaits' },
+    'await-ready': { runsOn: 'cluster', phase: 'change', service: 'awaits' },
+    settle: { runsOn: 'cluster', phase: 'change' },
+    'sync-labels': { runsOn: 'cluster', phase: 'change' },
+    'sync-taints': { runsOn: 'cluster', phase: 'change' },
+    'reset-node-password': { runsOn: 'cluster', phase: 'change' },
+    'clean-node': { runsOn: 'cluster', phase: 'change' },
+    'run-command': { runsOn: 'runner', phase: 'change', disrupts: 'service', service: 'restarts' },
+    'await-deadline': { runsOn: 'runner', phase: 'change' },
+    'record-maintenance': { runsOn: 'runner', phase: 'records' },
+    'end-maintenance': { runsOn: 'runner', phase: 'records' },
 };
 function where(key, ...values) {
     return ({ action }) => values.includes(STEP_PROPERTIES[action][key]);
@@ -31486,12 +31479,12 @@ var make_plan = __webpack_require__(23415);
 var join_plans = __webpack_require__(35549);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan_plan = __webpack_require__(41729);
-// EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
-var plan_steps = __webpack_require__(16580);
 // EXTERNAL MODULE: ./lib/plan/prediction/api.js
 var api = __webpack_require__(63649);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
+// EXTERNAL MODULE: ./lib/plan/simulate-run.js + 2 modules
+var simulate_run = __webpack_require__(19359);
 ;// CONCATENATED MODULE: ./lib/plan/apply-and-upgrade.js
 
 
@@ -31520,7 +31513,7 @@ function forecastUpgrade(input, intent, observed, apply) {
         return null;
     if (apply.refusals.length > 0 || (isOffline && base === null))
         return null;
-    const state = settle((0,plan_steps/* planSteps */.Dv)((0,make_plan/* startingState */.wC)(input, intent, observed)).end, input);
+    const state = settle((0,simulate_run/* planSteps */.Dv)((0,make_plan/* startingState */.wC)(input, intent, observed)).end, input);
     if (!(0,after_apply/* isUpgradeDue */.nc)(new state_facts/* Facts */.A(state)))
         return null;
     const plan = (0,make_plan/* makePlan */.Cs)({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
@@ -33486,7 +33479,7 @@ function headscaleNotes(facts) {
         const isLeftOut = intent.maintenance?.host === null && !intent.maintenance.abandons && !command_properties/* COMMANDS */.Lo[intent.mode].upgrades;
         return isLeftOut ? note(`${(0,collection_headscale/* explainManualRestart */.Hb)(host)} ${(0,collection_headscale/* adviseManualRestart */.Uo)('restart')}`) : [];
     }
-    const declared = host.host.k3sVersion?.text ?? '';
+    const declared = host.declaredVersion;
     const running = host.node?.version ?? (observed.isLive ? null : host.entry.before?.k3sVersion?.text);
     if (!(0,k3s_version/* isOlderThan */.UM)(running ?? '', declared))
         return (0,headscale/* headscaleServer */.i)(facts).map((found) => (0,finding/* findingToNotice */.jO)('hosts-headscale', found));
@@ -33795,8 +33788,6 @@ function releaseOf(step) {
 var running_versions = __webpack_require__(74743);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan = __webpack_require__(41729);
-// EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
-var plan_steps = __webpack_require__(16580);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(2862);
 // EXTERNAL MODULE: ./lib/fleet/diff/host-pairs.js
@@ -33836,6 +33827,8 @@ function serverRenameRefusals(state) {
     return facts.hosts.flatMap((host) => (0,host_blockers/* renameBlocker */.df)(facts, host) ?? []);
 }
 
+// EXTERNAL MODULE: ./lib/plan/simulate-run.js + 2 modules
+var simulate_run = __webpack_require__(19359);
 ;// CONCATENATED MODULE: ./lib/plan/make-plan.js
 
 
@@ -33903,17 +33896,17 @@ function startingState({ desired, recorded }, intent, observed) {
     return { desired, intent, observed: observed ?? assumeBase(desired, rollsOut, recorded) };
 }
 function planObserved(state) {
-    const planned = (0,plan_steps/* planSteps */.Dv)(state);
+    const planned = (0,simulate_run/* planSteps */.Dv)(state);
     const lacksReview = planned.steps.length === 0 && planned.refused.some(({ code }) => code === 'plan-differs');
     if (!lacksReview)
         return planned;
-    const accepted = (0,plan_steps/* planSteps */.Dv)({ ...state, intent: { ...state.intent, review: undefined } });
+    const accepted = (0,simulate_run/* planSteps */.Dv)({ ...state, intent: { ...state.intent, review: undefined } });
     return { ...planned, steps: accepted.steps };
 }
 function planOffline(state) {
     const refused = offlineRefusals(state);
     const canPlan = state.desired.base !== null && refused.length === 0;
-    return canPlan ? (0,plan_steps/* planSteps */.Dv)(state) : { steps: [], refused, end: state };
+    return canPlan ? (0,simulate_run/* planSteps */.Dv)(state) : { steps: [], refused, end: state };
 }
 function collectNotes(state, atStart, steps, atEnd) {
     return [
@@ -33998,12 +33991,12 @@ var progress = __webpack_require__(27611);
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan = __webpack_require__(41729);
-// EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
-var plan_steps = __webpack_require__(16580);
-// EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
-var blockers = __webpack_require__(2776);
+// EXTERNAL MODULE: ./lib/plan/recovery/unfinished.js + 1 modules
+var unfinished = __webpack_require__(54257);
 // EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 3 modules
-var rules_blockers = __webpack_require__(86884);
+var blockers = __webpack_require__(86884);
+// EXTERNAL MODULE: ./lib/plan/simulate-run.js + 2 modules
+var simulate_run = __webpack_require__(19359);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/plan/outline/observed-changes.js + 1 modules
@@ -34134,11 +34127,11 @@ function planNextApply(input, state, isLocked = false) {
     const { facts, steps, refusals } = scope;
     const situation = findBlockingSituation(scope) ?? findInvalidEdit(input, facts) ?? findChangeSituation(input, scope, isLocked);
     const isRefusedAtOnce = steps.length === 0 && refusals.length > 0;
-    const isClusterBlocked = isRefusedAtOnce && ((0,blockers/* checkRecoveries */.O4)(facts).length > 0 || (0,rules_blockers/* clusterBlockers */.Sd)(facts).length > 0);
+    const isClusterBlocked = isRefusedAtOnce && ((0,unfinished/* checkRecoveries */.O4)(facts).length > 0 || (0,blockers/* clusterBlockers */.Sd)(facts).length > 0);
     return { situation, steps, refusals, isClusterBlocked, end: new state_facts/* Facts */.A(end) };
 }
 function forecast(state) {
-    const { steps, refused, end } = (0,plan_steps/* planSteps */.Dv)(state);
+    const { steps, refused, end } = (0,simulate_run/* planSteps */.Dv)(state);
     const whole = new scope/* Scope */.HG(state, { steps, refusals: refused });
     const isBlocked = (0,cluster/* checkMembership */.p1)(whole).some(({ status }) => status === 'failure');
     const repaired = whole.hostsAllowedToRepair;
@@ -34852,10 +34845,10 @@ function planTakeOut(facts, host, isBrokenAgent) {
     return (0,host_plan/* batch */.vA)(host.name, WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
 }
 
-// EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
-var recovery_blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/steps.js + 1 modules
 var steps = __webpack_require__(52260);
+// EXTERNAL MODULE: ./lib/plan/recovery/unfinished.js + 1 modules
+var unfinished = __webpack_require__(54257);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
 // EXTERNAL MODULE: ./lib/state/upgrade/way-back.js
@@ -35298,7 +35291,7 @@ function nextSteps(state, rules) {
     return { ...next, refused: (0,fix_order/* sortInFixOrder */.L)(facts, next.refused, ({ remedy }) => remedy) };
 }
 function planRun(facts, hosts, run) {
-    const recoveryRefusals = (0,recovery_blockers/* checkRecoveries */.O4)(facts);
+    const recoveryRefusals = (0,unfinished/* checkRecoveries */.O4)(facts);
     if (recoveryRefusals.length > 0)
         return planBlockedByRecovery(facts, run, recoveryRefusals);
     if (run.kind === 'maintenance')
@@ -35422,7 +35415,7 @@ function mayKeepEndpoint(facts, { host, entry, current }) {
 function droppedEndpointNotes(facts) {
     const affected = facts.hosts.filter((host) => mayKeepEndpoint(facts, host));
     return [...Map.groupBy(affected, ({ current }) => current?.joinUrl)].map(([url, group]) => {
-        const hosts = group.map(({ name }) => name);
+        const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(group);
         const message = `The committed inventory no longer declares ${url}, and this plan assumes that it is gone. If it still answers, it is kept as the join URL of ${hosts.join(', ')}. A dry run shows which applies.`;
         return { code: 'join-url', message, hosts };
     });
@@ -35758,7 +35751,7 @@ function keptJoinUrlFileNotes({ desired }, hosts) {
 function keyRotationNotes({ desired }, hosts) {
     if (desired.cluster.isEnabled !== true || desired.cluster.servers.length <= 1)
         return [];
-    return noteOn('key-rotation', hosts.filter((each) => each.host.bootstrap && each.runsUnderSystemd && comparesKeysOnDisk(each.node?.version ?? '')), (names) => `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`);
+    return noteOn('key-rotation', hosts.filter((each) => each.host.bootstrap && each.runsUnderSystemd && comparesKeysOnDisk(each.nodeVersion)), (names) => `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`);
 }
 function demotionNotes(facts, steps) {
     const isResumed = (host) => host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
@@ -36331,273 +36324,6 @@ function pendingChange(facts, host, edit) {
 
 /***/ }),
 
-/***/ 16580:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  uB: () => (/* binding */ planRound),
-  Dv: () => (/* binding */ planSteps),
-  On: () => (/* binding */ restoresApi),
-  RI: () => (/* binding */ simulateStep)
-});
-
-// EXTERNAL MODULE: ./lib/state/adoption.js
-var adoption = __webpack_require__(62801);
-// EXTERNAL MODULE: ./lib/state/facts.js + 4 modules
-var state_facts = __webpack_require__(51077);
-// EXTERNAL MODULE: ./lib/plan/host-plan.js
-var host_plan = __webpack_require__(66305);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 11 modules
-var next_steps = __webpack_require__(8456);
-// EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
-var end_state = __webpack_require__(32653);
-// EXTERNAL MODULE: ./lib/operations/step-properties.js
-var step_properties = __webpack_require__(33378);
-// EXTERNAL MODULE: ./lib/state/desired.js
-var state_desired = __webpack_require__(82635);
-// EXTERNAL MODULE: ./lib/state/memoize.js
-var memoize = __webpack_require__(88545);
-// EXTERNAL MODULE: ./lib/state/observed/known.js
-var known = __webpack_require__(88313);
-;// CONCATENATED MODULE: ./lib/state/cluster-subset.js
-
-
-
-function buildSubset(whole, hosts, servers) {
-    const { desired, observed, intent } = whole.state;
-    const names = hosts.map(({ name }) => name);
-    const observations = new Map();
-    for (const { name, observation } of hosts)
-        if (observation !== null)
-            observations.set(name, observation);
-    const nodes = new Map(nodesWithoutHost(whole));
-    for (const { host, node } of hosts)
-        if (node !== null)
-            nodes.set(host.nodeName ?? '', node);
-    const done = hosts.flatMap(({ doneSteps }) => doneSteps);
-    return {
-        intent,
-        desired: { ...desired, hosts: (0,state_desired/* hostsNamed */.p2)(desired.hosts, names) },
-        observed: {
-            ...observed,
-            hosts: observations,
-            servers: withNodes(servers, nodes),
-            done,
-            nodeMapping: whole.nodeMapping,
-        },
-    };
-}
-function mergeSubsets({ state, members }, subsets) {
-    const { observed } = state;
-    const hosts = new Map([...observed.hosts, ...subsets.flatMap((each) => [...each.state.observed.hosts])]);
-    const nodes = new Map([...(members.nodes ?? []), ...subsets.flatMap((each) => [...(each.members.nodes ?? [])])]);
-    const latest = subsets.at(-1)?.state.observed ?? observed;
-    return { ...latest, hosts, servers: withNodes(latest.servers, nodes), done: observed.done };
-}
-const nodesWithoutHost = (0,memoize/* memoize */.B)(({ hosts, members }) => {
-    const names = new Set(hosts.map(({ host }) => host.nodeName));
-    return [...(members.nodes ?? [])].filter(([name]) => !names.has(name));
-});
-function withNodes(servers, nodes) {
-    return new Map([...servers].map(([name, each]) => [name, each.nodes.kind === 'known' ? { ...each, nodes: (0,known/* known */.eO)(nodes) } : each]));
-}
-
-// EXTERNAL MODULE: ./lib/state/lost-hosts/absence.js
-var absence = __webpack_require__(3401);
-// EXTERNAL MODULE: ./lib/state/restart/maintenance-progress.js
-var maintenance_progress = __webpack_require__(24136);
-// EXTERNAL MODULE: ./lib/state/run-kind.js
-var run_kind = __webpack_require__(35855);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
-var select_hosts = __webpack_require__(93041);
-// EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
-var node_restart = __webpack_require__(13989);
-// EXTERNAL MODULE: ./lib/plan/role-change/taints.js
-var taints = __webpack_require__(97106);
-// EXTERNAL MODULE: ./lib/plan/rules/host-blockers.js
-var host_blockers = __webpack_require__(60217);
-// EXTERNAL MODULE: ./lib/plan/prediction/predict-step.js + 1 modules
-var predict_step = __webpack_require__(70688);
-;// CONCATENATED MODULE: ./lib/plan/prediction/agent-restart-shortcut.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-const MAX_ROUNDS_PER_RESTART = 20;
-function simulateAgentRestarts(state, next) {
-    const whole = new state_facts/* Facts */.A(state);
-    const first = whole.host(next[0]?.host ?? '');
-    if (first === undefined || !areRestartSteps(first, next) || !isIndependentAgent(whole, first))
-        return null;
-    const queue = listHostsAwaitingRestart(whole).filter((host) => host.isInService && isIndependentAgent(whole, host));
-    if (queue[0] !== first)
-        return null;
-    const alwaysIncluded = whole.hosts.filter((host) => !isIndependentAgent(whole, host));
-    const restarts = [];
-    let agent = first;
-    let { servers } = state.observed;
-    for (const successor of queue.slice(1)) {
-        const subset = buildSubset(whole, [...alwaysIncluded, agent, successor], servers);
-        const restart = simulateRestart(subset, agent, successor);
-        if (restart === null)
-            break;
-        restarts.push(restart);
-        agent = successor;
-        servers = restart.end.observed.servers;
-    }
-    if (restarts.length === 0)
-        return null;
-    const steps = restarts.flatMap((restart) => restart.steps);
-    const subsets = restarts.map(({ end }) => new state_facts/* Facts */.A(end));
-    const done = [...state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
-    return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
-}
-function simulateRestart(start, agent, successor) {
-    const steps = [];
-    let state = start;
-    for (let round = 0; round < MAX_ROUNDS_PER_RESTART; round++) {
-        const next = (0,next_steps/* nextSteps */.Z)(state).steps;
-        if (!areRestartSteps(agent, next)) {
-            const hasMovedOn = round > 0 && areRestartSteps(successor, next);
-            return hasMovedOn ? { steps, end: state } : null;
-        }
-        for (const step of next)
-            state = (0,predict_step/* predict */.K)(step, state);
-        steps.push(...next);
-    }
-    return null;
-}
-function areRestartSteps({ name }, steps) {
-    const belongsToRestart = (step) => step.action === 'record-maintenance' || !(0,step_properties/* isPrerequisite */.Tk)(step);
-    return steps.length > 0 && steps.every((step) => step.host === name && belongsToRestart(step));
-}
-function listHostsAwaitingRestart(facts) {
-    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
-    if (kind === 'apply')
-        return facts.hosts.filter((host) => host.pendingActivation !== null);
-    const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
-    return kind === 'maintenance' && record !== null ? (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record) : [];
-}
-function isIndependentAgent(facts, host) {
-    if (host.desiredRole !== 'agent' || (0,taints/* isMovedByEdit */.PB)(host))
-        return false;
-    if ((0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === host.name)
-        return false;
-    if ((0,absence/* isDeferred */.uF)(facts, host))
-        return true;
-    if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || (0,node_restart/* awaitsWorkloads */.EX)(facts, host))
-        return false;
-    return (0,end_state/* findUnmetEndState */.JJ)(facts, host) === null && (0,host_blockers/* hostBlocker */.vy)(facts, host) === null;
-}
-
-// EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
-var rewind = __webpack_require__(97860);
-;// CONCATENATED MODULE: ./lib/plan/plan-steps.js
-
-
-
-
-
-
-
-const MAX_STEPS_PER_HOST = 60;
-function planSteps(start) {
-    const steps = [];
-    let state = start;
-    let next = (0,next_steps/* nextSteps */.Z)(state);
-    let heldBack = isAllOrNothing(state) ? { steps: [...steps], end: state } : null;
-    while (next.steps.length > 0) {
-        const simulated = simulateAgentsQuickly(next.steps, state) ?? simulateRound(next.steps, state);
-        for (const { step, voters } of simulated.steps) {
-            steps.push({ ...step, number: steps.length + 1, voters, state: 'to-come' });
-        }
-        if (restoresApi(next))
-            return { steps, refused: next.refused, end: state };
-        if (heldBack?.end === state && isAllOrNothing(simulated.end))
-            heldBack = { steps: [...steps], end: simulated.end };
-        state = simulated.end;
-        throwIfEndless(steps, state);
-        next = (0,next_steps/* nextSteps */.Z)(state);
-    }
-    if (heldBack !== null && next.refused.length > 0)
-        return { ...heldBack, refused: next.refused };
-    return { steps, refused: next.refused, end: state };
-}
-function planRound(state) {
-    const whole = isAllOrNothing(state) ? planSteps(state) : null;
-    return whole?.steps.length === 0 ? (0,host_plan/* stop */.ds)(whole.refused) : (0,next_steps/* nextSteps */.Z)(state);
-}
-function isAllOrNothing(state) {
-    const facts = new state_facts/* Facts */.A(state);
-    return (0,adoption/* isAboutToAdopt */.xP)(facts) || ((0,rewind/* isAboutToRewind */.oR)(facts) && state.observed.done.length === 0);
-}
-function restoresApi({ steps }) {
-    return steps.some((step) => 'restoresApi' in step);
-}
-function throwIfEndless(steps, { desired }) {
-    const limit = MAX_STEPS_PER_HOST * Math.max(1, desired.hosts.length);
-    if (steps.length <= limit)
-        return;
-    const last = steps.slice(-6).map(({ action, host }) => `${action} ${host}`);
-    throw new Error(`The plan for ${desired.cluster.name} does not converge. Its last steps are: ${last.join(', ')}.`);
-}
-function simulateRound(round, start) {
-    let state = start;
-    const steps = round.map((step) => {
-        const { after, voters } = simulateStep(step, state);
-        state = after;
-        return { step, voters };
-    });
-    return { steps, end: state };
-}
-function simulateAgentsQuickly(round, start) {
-    const restarts = simulateAgentRestarts(start, round);
-    if (restarts === null)
-        return null;
-    const voters = compareVoters(start, restarts.end);
-    return { steps: restarts.steps.map((step) => ({ step, voters })), end: restarts.end };
-}
-function simulateStep(step, state) {
-    const after = (0,predict_step/* predict */.K)(step, state);
-    return { after, voters: compareVoters(state, after) };
-}
-function compareVoters(before, after) {
-    const from = findVoters(before);
-    const to = findVoters(after);
-    if (from === null || to === null)
-        return null;
-    return { before: from.names, after: to.names, healthy: to.healthy };
-}
-const byName = new Intl.Collator('en', { numeric: true });
-function findVoters(state) {
-    const { members } = new state_facts/* Facts */.A(state);
-    if (!members.isApiUp)
-        return null;
-    if (members.isSqlite)
-        return { names: members.apiServers.map(({ name }) => name), healthy: 1 };
-    if (state.desired.cluster.bootstrap === null)
-        return null;
-    const hasReliableMemberList = members.untrustedReason === null && members.voters.length > 0;
-    if (!hasReliableMemberList)
-        return null;
-    const names = members.voters.map((member) => members.hostOf(member) ?? member.nodeName ?? member.name);
-    return { names: names.toSorted(byName.compare), healthy: members.healthyVoters.length };
-}
-
-
-/***/ }),
-
 /***/ 41729:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -36765,7 +36491,7 @@ function recordWith({ members }, maintenance) {
     return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(members.record && { ...members.record, maintenance });
 }
 function withoutServer({ members, state }, host, responses) {
-    const servesSqlite = members.isSqlite && members.apiServers.some(({ name }) => name === host.name);
+    const servesSqlite = members.isSqlite && members.servesApi(host.name);
     const isOnlyServer = responses.size === 1 || servesSqlite;
     if (isOnlyServer && members.isApiUp && state.intent.recovery === undefined)
         return responses;
@@ -37105,10 +36831,10 @@ function predictEffect(facts, host, step) {
 /* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99180);
 /* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66305);
 /* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(17457);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2776);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(58114);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(66200);
-/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(13570);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58114);
+/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(66200);
+/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26148);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54257);
 
 
 
@@ -37123,14 +36849,14 @@ function planAbandonment(facts, survivor, request) {
     const isAbandoned = (marker) => marker !== null && (marker.host === survivor.name || facts.host(marker.host)?.entry.leaving !== false);
     const marker = pending.find(isAbandoned);
     if (marker === undefined && pending[0] !== undefined)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)([(0,_blockers_js__WEBPACK_IMPORTED_MODULE_4__/* .refusePending */ .KO)(facts, pending[0])]);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)([(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_7__/* .refusePending */ .KO)(facts, pending[0])]);
     const marked = facts.hosts.filter((host) => isAbandoned(host.recovery.marker));
     const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
-    const ending = [(0,_files_js__WEBPACK_IMPORTED_MODULE_6__/* .planMarkerRemoval */ .sf)(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
+    const ending = [(0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .planMarkerRemoval */ .sf)(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
     if (marker === undefined)
         return runFirstStage(ending, []);
-    const again = (0,_blockers_js__WEBPACK_IMPORTED_MODULE_4__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name);
-    const stuck = marked.flatMap((host) => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .offerPowerOff */ .jC)(host, (0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .checkAccess */ .x)(facts, host), [(0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)(host), again]));
+    const again = (0,_unfinished_js__WEBPACK_IMPORTED_MODULE_7__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name);
+    const stuck = marked.flatMap((host) => (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_6__/* .offerPowerOff */ .jC)(host, (0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .checkAccess */ .x)(facts, host), [(0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)(host), again]));
     if (mayHaveStarted(facts, marker))
         return runFirstStage(ending, stuck);
     const refused = checkSurvivorReachable(facts, survivor);
@@ -37143,14 +36869,14 @@ function checkSurvivorReachable(facts, survivor) {
         return [];
     const hint = `The etcd reset on ${survivor.name} cannot be undone until fleet-role can change that host. If the machine is powered off, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('force-unreachable', true)}.`;
     const forced = { kind: 'recover', host: survivor.name, abandon: true, forceUnreachable: true };
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .addFallback */ .wy)((0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .checkAccess */ .x)(facts, survivor), ` ${hint}`), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)(survivor), forced);
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_6__/* .addFallback */ .wy)((0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_6__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .checkAccess */ .x)(facts, survivor), ` ${hint}`), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)(survivor), forced);
 }
 function planUndo(facts, survivor, request, marker, marked) {
     const recorded = marked.filter((host) => host.recovery.record?.id === marker.id);
     const restoreRecords = recorded.flatMap((host) => stepsOn([host], { action: 'record-recovery', record: host.recovery.marker?.previous ?? null }));
     const fenced = marked.filter((host) => host.hasFenceFile);
     const isSurvivorKnown = marker.host === survivor.name;
-    const resetHost = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedSurvivor */ .zG)(facts, marker) ?? survivor;
+    const resetHost = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .findMovedSurvivor */ .zG)(facts, marker) ?? survivor;
     const mayBeReset = fenced.filter((host) => (host === resetHost || !isSurvivorKnown) && !host.isUp('server') && !host.did('undo-reset'));
     const idle = mayBeReset.filter((host) => host.service('server')?.state === 'held' && !host.runsUnderSystemd);
     const intact = fenced.filter((host) => host.desiredRole === 'server' && host.hasEtcdDatastore && !host.isSuperseded);
@@ -37167,7 +36893,7 @@ function mayHaveStarted(facts, marker) {
         return false;
     if (records.some(({ member }) => member !== null))
         return true;
-    const survivor = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedSurvivor */ .zG)(facts, marker) ?? facts.host(marker.host);
+    const survivor = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .findMovedSurvivor */ .zG)(facts, marker) ?? facts.host(marker.host);
     if (survivor === undefined || !(0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .isWritable */ .n)(survivor))
         return true;
     return survivor.recovery.record?.id === marker.id && !survivor.hasFenceFile;
@@ -37193,14 +36919,14 @@ function runFirstStage(stages, refusedAtEnd) {
 /* harmony import */ var _diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38044);
 /* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
 /* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(60217);
-/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(13570);
+/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26148);
 
 
 
 
 function checkAccess(facts, host) {
     if (host.observation?.kind === 'unreachable')
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseReset */ .wV)('unreachable', [host], (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(host.observation.message), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__/* .reconnect */ .M6)(host));
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseReset */ .wV)('unreachable', [host], (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(host.observation.message), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__/* .reconnect */ .M6)(host));
     const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .accessBlocker */ .fo)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .identityBlocker */ .l9)(facts, host);
     if (blocker !== null)
         return [blocker];
@@ -37213,528 +36939,6 @@ function isWritable(host) {
     return (host.current?.obstacle === null &&
         (host.unknownState === null || host.runningRole === 'agent') &&
         host.isProvisioned);
-}
-
-
-/***/ }),
-
-/***/ 2776:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  Kb: () => (/* binding */ abandonRecoveryCommand),
-  fe: () => (/* binding */ adviseUnfinishedRecovery),
-  O4: () => (/* binding */ checkRecoveries),
-  Pe: () => (/* binding */ checkRecoveryFiles),
-  Oy: () => (/* binding */ describeSuperseded),
-  KO: () => (/* binding */ refusePending)
-});
-
-// EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
-var host_commands = __webpack_require__(74189);
-// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
-var manual_actions = __webpack_require__(38044);
-// EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
-var advice = __webpack_require__(62719);
-// EXTERNAL MODULE: ./lib/operations/remedy.js
-var remedy = __webpack_require__(26884);
-// EXTERNAL MODULE: ./lib/state/etcd/voters.js
-var voters = __webpack_require__(41165);
-// EXTERNAL MODULE: ./lib/text/lists.js
-var lists = __webpack_require__(80314);
-// EXTERNAL MODULE: ./lib/text/time.js
-var time = __webpack_require__(61042);
-// EXTERNAL MODULE: ./lib/diagnosis/finding.js
-var finding = __webpack_require__(988);
-// EXTERNAL MODULE: ./lib/diagnosis/host/access.js
-var access = __webpack_require__(112);
-// EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/beyond-repair.js
-var beyond_repair = __webpack_require__(95621);
-;// CONCATENATED MODULE: ./lib/plan/recovery/unconfirmed.js
-
-
-
-
-
-
-
-
-
-
-function checkUnconfirmedRecoveries(facts) {
-    const unconfirmed = facts.members.recoveries.unconfirmedFiles;
-    const newest = unconfirmed[0]?.record;
-    if (newest === undefined)
-        return [];
-    const withFiles = facts.hosts.filter(({ name }) => unconfirmed.some(({ holder, record }) => holder === name && record.id === newest.id));
-    return [refuseFiles(facts, withFiles, newest), ...withFiles.flatMap((host) => checkRemovable(facts, host))];
-}
-function refuseFiles(facts, withFiles, newest) {
-    const refusal = { code: 'stray-recovery', hosts: (0,lists/* namesOf */.eZ)(withFiles) };
-    const cause = describeCause(facts, withFiles, newest);
-    const ifDrill = adviseIfDrill(withFiles, newest.host);
-    const unseenServers = facts.hosts.filter((host) => host.desiredRole === 'server' && !(0,voters/* isObserved */.XJ)(host));
-    const withDatastore = withFiles.find((host) => host.hasEtcdDatastore);
-    if (unseenServers.length > 0 && withDatastore === undefined) {
-        const message = `${cause} First bring back ${(0,lists/* listOf */.c3)(unseenServers)}, which may hold the recovered cluster. ${ifDrill.text}`;
-        const actions = [...unseenServers.map(manual_actions/* reconnect */.M6), remedy/* STATUS */.XQ];
-        return { ...refusal, message, remedy: { actions, fallback: ifDrill.actions } };
-    }
-    const ifReal = adviseIfReal(facts, withDatastore, newest.host);
-    if (ifReal === null)
-        return { ...refusal, message: `${cause} ${ifDrill.text}`, remedy: { actions: ifDrill.actions } };
-    const message = `${cause} ${ifDrill.text} ${ifReal.text}`;
-    return { ...refusal, message, remedy: { actions: ifDrill.actions, fallback: ifReal.actions } };
-}
-function checkRemovable(facts, host) {
-    const { name, current } = host;
-    const found = (0,access/* obstacle */.ET)(facts, host);
-    if (found === null || current?.engine !== undefined)
-        return [];
-    const mustKeepRunning = host.isHealthyVoter || facts.nodeMapping.conflicts.has(name);
-    const text = `Only if the files of the recovery are obsolete but cannot be deleted, and ${name} is beyond repair, power it off and run this again.`;
-    const giveUp = (0,advice/* adviseInWords */.Xs)(text, { kind: 'manual' }, (0,manual_actions/* powerOff */.DI)(host), remedy/* STATUS */.XQ);
-    const fix = mustKeepRunning ? found.fix : (0,beyond_repair/* addAlternative */.$W)(found.fix, giveUp);
-    return [(0,finding/* findingToNotice */.jO)('stray-recovery', { ...found, fix, hosts: [name] })];
-}
-function describeCause(facts, withFiles, { id, host: survivor }) {
-    const hasStoppedServer = facts.hosts.some((host) => host.hasEtcdDatastore && host.runningRole === null);
-    const isOutage = hasStoppedServer && !facts.members.isApiUp;
-    const warning = isOutage ? ' Until that is settled, no stopped server is safe to start.' : '';
-    const has = withFiles.length === 1 ? 'has' : 'have';
-    return `${(0,lists/* listNames */.Zv)((0,lists/* namesOf */.eZ)(withFiles))} ${has} the files of a recovery from ${survivor} at ${(0,time/* formatTime */.fU)(id)}, but no server confirms it.${warning}`;
-}
-function adviseIfDrill(withFiles, survivor) {
-    const removals = withFiles.map(host_commands/* removeRecoveryFiles */.jF);
-    const drillHost = withFiles.find((host) => host.hasEtcdDatastore && (host.name === survivor || !host.isHealthyVoter));
-    const first = drillHost
-        ? `If the datastore on ${drillHost.name} is from a drill, first stop k3s there and move server/db in its data directory aside. `
-        : '';
-    return {
-        text: `${first}If the files are from a restore drill or another cluster, or the recovered cluster is gone for good, run ${(0,remedy/* quoteCommands */.PH)(...removals)}.`,
-        actions: [{ kind: 'manual' }, ...removals, remedy/* STATUS */.XQ],
-    };
-}
-function adviseIfReal(facts, withDatastore, survivor) {
-    const recovered = withDatastore ?? facts.host(survivor);
-    if (recovered !== undefined && (0,voters/* isObserved */.XJ)(recovered) && !recovered.hasEtcdDatastore)
-        return null;
-    const name = recovered?.name ?? survivor;
-    if (recovered?.desiredRole !== 'server') {
-        const text = `If the recovery was real, declare ${name} as a server, and run this again.`;
-        return { text, actions: [{ kind: 'declare', host: name, role: 'server' }] };
-    }
-    const others = facts.hosts.filter((host) => host !== recovered);
-    const running = others.filter((host) => host.isUp('server'));
-    const stopped = others.filter((host) => host.hasEtcdDatastore && host.runningRole === null);
-    if (withDatastore === undefined || running.length + stopped.length === 0)
-        return null;
-    const fix = running.length > 0
-        ? `stop k3s on ${(0,lists/* listOf */.c3)(running)}, which takes their API down, and run this again`
-        : `move server/db in the data directory aside on ${(0,lists/* listOf */.c3)(stopped)}, and run this again`;
-    return { text: `Only if ${name} has the data to keep, ${fix}.`, actions: [{ kind: 'manual' }] };
-}
-
-;// CONCATENATED MODULE: ./lib/plan/recovery/blockers.js
-
-
-
-
-
-
-
-
-function checkRecoveryFiles({ hosts }) {
-    return hosts.flatMap(({ name, current }) => {
-        if (current?.recovery?.kind !== 'unknown')
-            return [];
-        const message = `The state of a recovery is unknown on ${name}: ${current.recovery.why}. Delete that file there, then run this again.`;
-        return [{ code: 'unknown-state', message, hosts: [name] }];
-    });
-}
-function continueRecoveryCommand({ hosts }, { host, snapshot }) {
-    const forceUnreachable = hosts.some((each) => !(0,voters/* isObserved */.XJ)(each) && (0,voters/* mayBeServer */.GC)(each));
-    return { kind: 'recover', host, ...(snapshot !== null && { snapshot }), forceUnreachable };
-}
-function abandonRecoveryCommand(facts, survivor) {
-    const isListed = facts.host(survivor)?.entry.leaving === false;
-    const host = isListed ? survivor : (facts.state.desired.cluster.servers[0] ?? survivor);
-    return { kind: 'recover', host, abandon: true };
-}
-function adviseUnfinishedRecovery(facts, marker) {
-    const cause = `A recovery from ${marker.host} began at ${(0,time/* formatTime */.fU)(marker.id)} and has not finished.`;
-    const abandon = abandonRecoveryCommand(facts, marker.host);
-    if (facts.host(marker.host)?.desiredRole !== 'server')
-        return (0,advice/* advise */.TH)(`${cause} That host is no longer declared as a server. To give the recovery up, run:`, abandon);
-    const hasReset = facts.hosts.some(({ recovery }) => recovery.record?.id === marker.id);
-    if (!hasReset && facts.members.apiServers.length > 0)
-        return (0,advice/* advise */.TH)(`${cause} The cluster has quorum without it. To give the recovery up, run:`, abandon);
-    const unfenced = facts.hosts.filter((host) => host.current === null && host.name !== marker.host && !host.isMember && (0,voters/* mayBeServer */.GC)(host));
-    const text = `${cause} To give it up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}. To continue it${unfenced.length > 0 ? ' with every unreachable server powered off' : ''}, run:`;
-    return (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text, ...unfenced.map(manual_actions/* powerOff */.DI), continueRecoveryCommand(facts, marker)), abandon);
-}
-function refusePending(facts, marker) {
-    return { code: 'recovery-pending', hosts: [marker.host], ...(0,advice/* inlineCommands */.i5)(adviseUnfinishedRecovery(facts, marker)) };
-}
-function checkRecoveries(facts) {
-    const { pending, lastReset } = facts.members.recoveries;
-    const unreadable = checkRecoveryFiles(facts);
-    if (unreadable.length > 0)
-        return unreadable;
-    if (pending[0] !== undefined)
-        return [refusePending(facts, pending[0])];
-    const unconfirmed = checkUnconfirmedRecoveries(facts);
-    if (unconfirmed.length > 0)
-        return unconfirmed;
-    return lastReset === null ? [] : checkSuperseded(facts);
-}
-function checkSuperseded(facts) {
-    const { members, state, hosts } = facts;
-    const { oldServers } = members.recoveries;
-    const names = (0,lists/* namesOf */.eZ)(hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)));
-    const refuse = (fix, ...actions) => ({
-        code: 'superseded',
-        message: `${describeSuperseded(facts, names)} ${fix}`,
-        hosts: names,
-        remedy: (0,remedy/* remedyOf */.SM)(...actions),
-    });
-    if (names.length > 0 && state.desired.cluster.isEnabled !== true) {
-        const fix = 'Apply once with fleet_role_enabled: true, which fences these servers, before you turn fleet-role off.';
-        return [refuse(fix, { kind: 'enable' }, remedy/* APPLY */.pJ)];
-    }
-    if (oldServers.size === 0 || members.isApiUp)
-        return [];
-    const actions = [...hosts.filter(({ name }) => oldServers.has(name)).map(host_commands/* stopServer */.gG), remedy/* STATUS */.XQ];
-    const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')}, which takes the old cluster's API down. Then find out what the recovered servers need: ${(0,remedy/* quoteCommands */.PH)(...actions)}.`;
-    const refusal = refuse(fix, ...actions);
-    return hosts.some((host) => host.did('start-service')) ? [{ ...refusal, retryable: true }] : [refusal];
-}
-function describeSuperseded({ members }, names) {
-    const { lastReset: record, oldServers } = members.recoveries;
-    const [has, runs] = names.length === 1 ? ['has', 'runs'] : ['have', 'run'];
-    const recovery = record === null ? 'the recovery' : `the recovery from ${record.host} at ${(0,time/* formatTime */.fU)(record.id)}`;
-    const serving = names.some((name) => oldServers.has(name)) ? `, and ${runs} a second cluster` : '';
-    return `${names.join(', ')} ${has} a datastore from before ${recovery}${serving}.`;
-}
-
-
-/***/ }),
-
-/***/ 63713:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  m: () => (/* binding */ checkReset),
-  z: () => (/* binding */ expectedIdentity)
-});
-
-// EXTERNAL MODULE: ./lib/diagnosis/views/blockers.js
-var blockers = __webpack_require__(1473);
-// EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
-var operations_advice = __webpack_require__(62719);
-// EXTERNAL MODULE: ./lib/state/etcd/voters.js
-var voters = __webpack_require__(41165);
-// EXTERNAL MODULE: ./lib/text/lists.js
-var lists = __webpack_require__(80314);
-// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
-var manual_actions = __webpack_require__(38044);
-// EXTERNAL MODULE: ./lib/diagnosis/finding.js
-var finding = __webpack_require__(988);
-// EXTERNAL MODULE: ./lib/diagnosis/node-names/conflicts.js
-var conflicts = __webpack_require__(18992);
-// EXTERNAL MODULE: ./lib/diagnosis/outage/former-servers.js
-var former_servers = __webpack_require__(85705);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
-// EXTERNAL MODULE: ./lib/operations/remedy.js
-var remedy = __webpack_require__(26884);
-// EXTERNAL MODULE: ./lib/plan/recovery/access.js
-var access = __webpack_require__(17457);
-// EXTERNAL MODULE: ./lib/plan/recovery/evidence.js
-var recovery_evidence = __webpack_require__(58114);
-// EXTERNAL MODULE: ./lib/plan/recovery/refusals.js
-var recovery_refusals = __webpack_require__(13570);
-;// CONCATENATED MODULE: ./lib/plan/recovery/fencing-checks.js
-
-
-
-
-
-
-
-
-
-
-
-
-const checkMemberNames = (facts, _survivor, request) => facts.hosts.flatMap((host) => {
-    const member = (0,recovery_evidence/* inspectionOf */.Ms)(request, host)?.member;
-    const { nodeName } = host.host;
-    if (!member || nodeName === null || (0,recovery_evidence/* nodeNameIn */.tq)(member) === nodeName || (0,voters/* isForeign */.jq)(facts, host))
-        return [];
-    const found = (0,conflicts/* explainRenamedHost */.o$)(facts, host, nodeName, (0,recovery_evidence/* nodeNameIn */.tq)(member));
-    return (0,finding/* findingToNotice */.jO)('unknown-node', { ...found, hosts: [host.name] });
-});
-const checkNoUnlistedMajority = (_facts, { name }, { evidence }) => {
-    const advice = (0,former_servers/* adviseUnlistedMajority */.aQ)(evidence.unlistedMajority);
-    return advice === null ? [] : [{ code: 'unreachable', hosts: [name], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
-};
-const checkNoUnlistedApi = (facts, { name }, { evidence }) => {
-    const advice = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
-    return advice === null ? [] : [{ code: 'has-quorum', hosts: [name], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
-};
-const checkFencing = (facts, survivor, request) => {
-    const servers = facts.hosts.filter((host) => (0,recovery_evidence/* mayBeOldServer */.Di)(request, host));
-    const forcible = servers.filter((host) => host.current === null || (!(0,voters/* isObserved */.XJ)(host) && !(0,voters/* hasSignOfServer */.AZ)(host)));
-    const toPowerOff = [...(0,lists/* namesOf */.eZ)(forcible), ...(0,recovery_evidence/* listUnlistedMembers */._v)(facts, survivor, request)];
-    const forced = [...toPowerOff.map((name) => (0,manual_actions/* powerOff */.DI)({ name })), (0,recovery_refusals/* forcedRecovery */.h1)(survivor, request)];
-    return servers.flatMap((host) => forcible.includes(host)
-        ? requireForce(facts, host, forced)
-        : checkCanBeFenced(facts, host, [(0,manual_actions/* powerOff */.DI)(host), ...forced]));
-};
-function requireForce(facts, host, forced) {
-    if (facts.state.intent.forceUnreachable)
-        return [];
-    const refusals = (0,access/* checkAccess */.x)(facts, host);
-    if (host.answersSsh)
-        return (0,recovery_refusals/* offerPowerOff */.jC)(host, refusals, forced);
-    const risk = (0,voters/* hasSignOfServer */.AZ)(host)
-        ? 'may still be running behind a network partition. Make sure that it is powered off'
-        : 'may be a server whose demotion was never applied. Make sure that it is powered off or runs only an agent';
-    const fix = `${host.name} cannot be fenced, and ${risk}, then run ${(0,remedy/* quoteCommands */.PH)(...forced)}.`;
-    return (0,recovery_refusals/* addFallback */.wy)((0,recovery_refusals/* appendText */.IM)(refusals, ` ${fix}`), ...forced);
-}
-function checkCanBeFenced(facts, host, forced) {
-    if (!host.isProvisioned)
-        return [];
-    if (facts.state.intent.skipGuards && host.service('server')?.guarded === false) {
-        const text = `${host.name} cannot be fenced because ${(0,option_names/* bareOption */.kx)('install-guards')} is never. Remove that ${(0,option_names/* optionNoun */.Ev)()}.`;
-        return (0,recovery_refusals/* refuseReset */.wV)('guards', [host], text);
-    }
-    const refusals = (0,access/* checkAccess */.x)(facts, host);
-    return facts.nodeMapping.conflicts.has(host.name) ? refusals : (0,recovery_refusals/* offerPowerOff */.jC)(host, refusals, forced);
-}
-const checkUnlistedMembers = (facts, survivor, request) => {
-    if (facts.state.intent.forceUnreachable)
-        return [];
-    const refuse = (cause, ...actions) => {
-        const text = `${cause} Such servers cannot be fenced, and may still be running behind a network partition. Put them back in the inventory, or make sure that they are powered off and run:`;
-        return (0,recovery_refusals/* refuseReset */.wV)('unreachable', [survivor], text, ...actions, (0,recovery_refusals/* forcedRecovery */.h1)(survivor, request));
-    };
-    const isMemberListKnown = Boolean((0,recovery_evidence/* inspectionOf */.Ms)(request, survivor)?.members?.length);
-    if (!isMemberListKnown && request.snapshot === null && (0,voters/* estimateMembership */.B7)(facts).possible.length === 1) {
-        const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
-        return refuse(cause, ...remedy/* MANUAL */.vE.actions);
-    }
-    const joinUrl = survivor.current?.joinUrl;
-    const isUntested = request.snapshot !== null && request.evidence.routeToApi?.kind === 'unknown';
-    if (isUntested && facts.joinUrls.namesNoHost(survivor) && joinUrl !== survivor.host.joinUrlFile) {
-        const cause = `${survivor.name} joins ${joinUrl}, which is no host of the inventory, so this clone may lack some servers. Pull first.`;
-        return refuse(cause, ...remedy/* MANUAL */.vE.actions);
-    }
-    const names = (0,recovery_evidence/* listUnlistedMembers */._v)(facts, survivor, request);
-    if (names.length === 0)
-        return [];
-    const cause = `The datastore on ${survivor.name} lists ${names.join(', ')} in etcd, but the inventory does not.`;
-    return refuse(cause, ...names.map((name) => (0,manual_actions/* powerOff */.DI)({ name })));
-};
-
-// EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
-var host_commands = __webpack_require__(74189);
-// EXTERNAL MODULE: ./lib/diagnosis/advice/stale-identity.js
-var stale_identity = __webpack_require__(66194);
-// EXTERNAL MODULE: ./lib/diagnosis/conditions.js + 8 modules
-var conditions = __webpack_require__(2930);
-// EXTERNAL MODULE: ./lib/state/etcd/members.js + 3 modules
-var members = __webpack_require__(82304);
-// EXTERNAL MODULE: ./lib/state/etcd/regaining-quorum.js
-var regaining_quorum = __webpack_require__(95234);
-// EXTERNAL MODULE: ./lib/state/observed/known.js
-var known = __webpack_require__(88313);
-// EXTERNAL MODULE: ./lib/text/time.js
-var text_time = __webpack_require__(61042);
-// EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
-var recovery_blockers = __webpack_require__(2776);
-;// CONCATENATED MODULE: ./lib/plan/recovery/quorum-checks.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const checkNoQuorum = (facts, survivor, request) => {
-    const { members, hosts } = facts;
-    const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
-    if (serving.length > 0 && !request.rewinds)
-        return refuseWorkingCluster(facts, survivor, request, serving);
-    const foreign = hosts.filter(({ name }) => members.recoveries.oldServers.has(name) || members.servesForeignCluster(name));
-    if (foreign.length > 0)
-        return refuseOtherCluster(facts, foreign);
-    return request.rewinds ? [] : checkEtcdHasNoQuorum(facts, survivor, request);
-};
-function refuseWorkingCluster(facts, survivor, request, serving) {
-    const cause = `${facts.state.desired.cluster.name} has quorum: its API responds on ${(0,lists/* listOf */.c3)(serving)}.`;
-    if (facts.members.recoveries.pending.length > 0) {
-        const abandon = (0,recovery_blockers/* abandonRecoveryCommand */.Kb)(facts, survivor.name);
-        return (0,recovery_refusals/* refuseReset */.wV)('has-quorum', serving, `${cause} To keep that cluster, run:`, abandon);
-    }
-    const { snapshot } = request;
-    if (snapshot !== null && snapshot !== facts.members.recoveries.lastReset?.snapshot) {
-        const text = `${cause} To restore the snapshot regardless, which discards every change since, run:`;
-        return (0,recovery_refusals/* refuseReset */.wV)('has-quorum', serving, text, rewindCommand(facts, survivor, snapshot));
-    }
-    return (0,recovery_refusals/* refuseReset */.wV)('has-quorum', serving, `${cause} To see whether a server needs a start or a rejoin, run:`, remedy/* STATUS */.XQ);
-}
-function rewindCommand({ state }, { name }, snapshot) {
-    const { forceUnreachable } = state.intent;
-    return { kind: 'recover', host: name, snapshot, forceUnreachable, allowRollback: true };
-}
-function offerRewind(facts, survivor, { snapshot }) {
-    if (snapshot === null)
-        return '';
-    return ` If you mean to discard that data, run ${(0,remedy/* quoteCommands */.PH)(rewindCommand(facts, survivor, snapshot))} instead.`;
-}
-function refuseOtherCluster(facts, foreign) {
-    const { name } = facts.state.desired.cluster;
-    const message = `A cluster that may not be ${name} responds on ${(0,lists/* listOf */.c3)(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
-    const superseded = foreign.filter((host) => facts.members.recoveries.oldServers.has(host.name));
-    const stops = superseded.length > 0
-        ? superseded.map(host_commands/* stopServer */.gG)
-        : (0,conditions/* detectInCluster */.BU)('second-cluster', facts).flatMap(({ fix }) => fix.shown);
-    const advice = (0,operations_advice/* advise */.TH)(stops.length > 0 ? `${message} To stop them and take its API down, run:` : message, ...stops);
-    return [
-        { code: 'two-identities', hosts: (0,lists/* namesOf */.eZ)(foreign), ...(0,operations_advice/* inlineCommands */.i5)((0,stale_identity/* addStaleIdentityAdvice */.d)(facts, advice)) },
-    ];
-}
-function checkEtcdHasNoQuorum(facts, survivor, request) {
-    const healthy = facts.hosts.filter((host) => {
-        const health = (0,known/* valueOr */.dd)(request.evidence.etcd.get(host.name) ?? recovery_evidence/* NOT_INSPECTED */.AH, null);
-        return !host.isSuperseded && (health === 'healthy' || health === 'NOSPACE');
-    });
-    if (healthy.length === 0)
-        return [];
-    const cause = `etcd has quorum on ${(0,lists/* listOf */.c3)(healthy)}, although the API does not respond. Its data is intact.`;
-    const message = `${cause}${offerRewind(facts, survivor, request)} Check the k3s log there:`;
-    return (0,recovery_refusals/* refuseReset */.wV)('has-quorum', healthy, message, ...healthy.map(host_commands/* readLog */.x6));
-}
-const checkQuorumKnown = (facts, _survivor, { evidence }) => (0,blockers/* findClusterBlockers */.X)(facts, 'kubectl').filter(({ hosts }) => {
-    const health = evidence.etcd.get(hosts[0] ?? '') ?? recovery_evidence/* NOT_INSPECTED */.AH;
-    return health.kind === 'unknown' && !(0,known/* isNotRunning */.D9)(health);
-});
-const checkNotRestorable = (facts, survivor, request) => {
-    if (request.rewinds)
-        return [];
-    const memberCount = (0,voters/* estimateMembership */.B7)(facts).expected.length;
-    const wasSurvivorEmpty = survivor.recovery.marker?.formerMember === null;
-    const intact = (0,recovery_evidence/* listIntactVoters */.PB)(facts, request).filter((host) => !(host === survivor && wasSurvivorEmpty));
-    const stopped = (0,regaining_quorum/* votersToStart */.JE)(facts).filter((host) => intact.includes(host));
-    if (stopped.length === 0 || intact.length < (0,members/* quorumOf */.N)(memberCount))
-        return [];
-    if (intact.every((host) => host.recovery.marker !== null))
-        return [];
-    const cause = `Starting k3s on ${(0,lists/* listOf */.c3)(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${memberCount} servers.`;
-    if (facts.members.recoveries.pending.length > 0) {
-        const text = `${cause} To start the servers that this recovery stopped, run:`;
-        return (0,recovery_refusals/* refuseReset */.wV)('quorum-restorable', stopped, text, (0,recovery_blockers/* abandonRecoveryCommand */.Kb)(facts, survivor.name));
-    }
-    const text = `${cause}${offerRewind(facts, survivor, request)} To start k3s there, run:`;
-    return (0,recovery_refusals/* refuseReset */.wV)('quorum-restorable', stopped, text, ...(0,host_commands/* startServers */.B_)(stopped));
-};
-const checkNotRepeated = ({ members }, survivor, { snapshot, rewinds }) => {
-    const record = members.recoveries.lastReset;
-    const { name } = survivor;
-    if (record?.host !== name || !survivor.hasEtcdDatastore || survivor.isSuperseded)
-        return [];
-    const time = (0,text_time/* formatTime */.fU)(record.id);
-    if (!survivor.isUp('server') && !rewinds) {
-        const message = `${name} may be the only member since the recovery at ${time}, so starting it may restore quorum. Start k3s there first:`;
-        return (0,recovery_refusals/* refuseReset */.wV)('quorum-restorable', [survivor], message, ...(0,host_commands/* startServers */.B_)([survivor]));
-    }
-    if (snapshot === null || snapshot !== record.snapshot)
-        return [];
-    const message = `The snapshot ${snapshot} was already restored on ${name} at ${time}. To discard every change since, copy it to another name and restore the copy.`;
-    return (0,recovery_refusals/* refuseReset */.wV)('unusable-snapshot', [survivor], message);
-};
-
-// EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
-var rewind = __webpack_require__(97860);
-// EXTERNAL MODULE: ./lib/plan/recovery/survivor-checks.js
-var survivor_checks = __webpack_require__(54927);
-;// CONCATENATED MODULE: ./lib/plan/recovery/checks.js
-
-
-
-
-
-
-
-
-
-const checkLayout = (facts) => (0,blockers/* findClusterBlockers */.X)(facts, 'layout');
-const checkNoConflictingDatastores = (facts) => (0,blockers/* findClusterBlockers */.X)(facts, 'identity');
-const checkCommitFitsHosts = ({ hosts, members }, _survivor, { snapshot }) => {
-    if (snapshot === null || members.isApiUp)
-        return [];
-    const isServer = (host) => host.hasEtcdDatastore && !host.isSuperseded && host.runningRole !== 'agent' && host.current?.roleFile !== 'agent';
-    const undeclared = hosts.filter((host) => host.desiredRole === 'agent' && isServer(host));
-    const declared = hosts.filter((host) => host.desiredRole === 'server' && host.runningRole !== 'agent');
-    if (undeclared.length === 0 || (declared.length + undeclared.length) % 2 === 0)
-        return [];
-    const text = `This commit declares an agent where ${(0,lists/* listOf */.c3)(undeclared)} ${undeclared.length === 1 ? 'has' : 'have'} a server's datastore. If the clone is behind, pull. If that demotion was never applied, revert it. Then run this again.`;
-    return (0,recovery_refusals/* refuseReset */.wV)('pending-change', undeclared, text);
-};
-const FIRST_CHECKS = [
-    checkNoQuorum,
-    checkNoUnlistedApi,
-    survivor_checks/* checkSurvivorAccess */.rw,
-    checkLayout,
-    checkNotRestorable,
-    rewind/* checkRewind */.qk,
-    checkCommitFitsHosts,
-];
-const CHECKS_OF_NEW_RECOVERY = [checkQuorumKnown, survivor_checks/* checkUsableServer */.OG, survivor_checks/* checkSameCluster */.Ru, survivor_checks/* checkSource */.As, checkNotRepeated];
-const CHECKS_OF_CONTINUED_RECOVERY = [survivor_checks/* checkSameMachine */.md, survivor_checks/* checkSameDatastore */.UG];
-const CHECKS_OF_OTHER_SERVERS = [
-    checkNoConflictingDatastores,
-    checkMemberNames,
-    checkNoUnlistedMajority,
-    checkFencing,
-    checkUnlistedMembers,
-];
-function checkReset(facts, survivor, request) {
-    const isContinued = survivor.recovery.marker?.id === request.id;
-    const survivorChecks = isContinued ? CHECKS_OF_CONTINUED_RECOVERY : CHECKS_OF_NEW_RECOVERY;
-    for (const check of [...FIRST_CHECKS, ...survivorChecks, ...CHECKS_OF_OTHER_SERVERS]) {
-        const refusals = check(facts, survivor, request);
-        if (refusals.length === 0)
-            continue;
-        return isContinued ? refusals : refusals.map((each) => offerOtherSurvivor(facts, request, each));
-    }
-    return [];
-}
-function offerOtherSurvivor(facts, request, refusal) {
-    const other = refusal.code === 'unusable-survivor' ? (0,survivor_checks/* findOtherSurvivor */._t)(facts, request) : undefined;
-    if (other === undefined)
-        return refusal;
-    const advice = (0,operations_advice/* advise */.TH)(`${refusal.message} To use ${other.name}, run:`, { kind: 'recover', host: other.name });
-    return { ...refusal, ...(0,operations_advice/* inlineCommands */.i5)(advice) };
-}
-function expectedIdentity({ hosts }, survivor) {
-    const candidates = [survivor, ...hosts.filter(voters/* mayBeServer */.GC)];
-    return candidates.find((host) => host.current?.clusterId)?.current?.clusterId ?? null;
 }
 
 
@@ -37862,10 +37066,10 @@ function planMarkerRemoval(hosts) {
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
 /* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61042);
 /* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(17457);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2776);
-/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(63713);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(58114);
-/* harmony import */ var _rewind_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(97860);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(58114);
+/* harmony import */ var _reset_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32622);
+/* harmony import */ var _rewind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(97860);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(54257);
 
 
 
@@ -37880,12 +37084,12 @@ function planMarkerRemoval(hosts) {
 
 
 function supersededNotes(facts) {
-    if (facts.members.recoveries.pending.length > 0)
+    if (facts.members.recoveries.isUnfinished)
         return [];
     const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isSuperseded && host.member === 'none'));
     if (hosts.length === 0)
         return [];
-    const message = `${(0,_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .describeSuperseded */ .Oy)(facts, hosts)} To fence such servers and set their datastores aside, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')}.`;
+    const message = `${(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_9__/* .describeSuperseded */ .Oy)(facts, hosts)} To fence such servers and set their datastores aside, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')}.`;
     return [{ code: 'superseded', message, hosts, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) }];
 }
 function recoveryNotes(facts, request) {
@@ -37894,7 +37098,7 @@ function recoveryNotes(facts, request) {
     if (survivor?.current == null || request.abandons)
         return [];
     const isReset = members.recoveries.lastReset?.id === request.id;
-    if (!isReset && (0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkReset */ .m)(facts, survivor, request).length > 0)
+    if (!isReset && (0,_reset_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkReset */ .m)(facts, survivor, request).length > 0)
         return [];
     const notes = [];
     const oldServers = hosts.filter(({ name }) => members.recoveries.oldServers.has(name));
@@ -37905,13 +37109,13 @@ function recoveryNotes(facts, request) {
         const message = `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(oldServers)} still ${oldServers.length === 1 ? 'runs' : 'run'} the old cluster. Every write made there since the outage will be lost.`;
         notes.push({ code: 'data-loss', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(oldServers) });
     }
-    const unobservedServers = hosts.filter((host) => !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(host) && (0,_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .mayBeOldServer */ .Di)(request, host));
-    const unfenced = [...(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(unobservedServers), ...(0,_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .listUnlistedMembers */ ._v)(facts, survivor, request)];
+    const unobservedServers = hosts.filter((host) => !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(host) && (0,_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .mayBeOldServer */ .Di)(request, host));
+    const unfenced = [...(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(unobservedServers), ...(0,_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .listUnlistedMembers */ ._v)(facts, survivor, request)];
     if (unfenced.length > 0) {
         const message = `${unfenced.join(', ')} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off. If you repair one, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')} as soon as it boots.`;
         notes.push({ code: 'unfenced', message, hosts: unfenced });
     }
-    notes.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .findDifferingFlags */ .vL)(facts, survivor));
+    notes.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_8__/* .findDifferingFlags */ .vL)(facts, survivor));
     const leftOut = hosts.filter((host) => !(0,_access_js__WEBPACK_IMPORTED_MODULE_5__/* .isWritable */ .n)(host) && !unobservedServers.includes(host));
     for (const host of leftOut) {
         const cause = (0,_access_js__WEBPACK_IMPORTED_MODULE_5__/* .checkAccess */ .x)(facts, host)[0]?.message ?? 'k3s is not installed there.';
@@ -37929,7 +37133,7 @@ function recoveryNotes(facts, request) {
 function describeLoss(facts, survivor, request) {
     const { snapshot, evidence } = request;
     const lastWrite = (host) => {
-        const modified = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .inspectionOf */ .Ms)(request, host)?.modified;
+        const modified = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .inspectionOf */ .Ms)(request, host)?.modified;
         return modified == null ? 'an unknown time' : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_11__/* .formatTime */ .fU)(modified);
     };
     const isDamaged = ({ name }) => (0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_4__/* .hasDamagedDatabase */ .Zh)(evidence, name);
@@ -37937,7 +37141,7 @@ function describeLoss(facts, survivor, request) {
     const sentences = [];
     if (snapshot === null) {
         if (survivor.isSuperseded)
-            sentences.push((0,_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .describeSuperseded */ .Oy)(facts, [survivor.name]));
+            sentences.push((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_9__/* .describeSuperseded */ .Oy)(facts, [survivor.name]));
         const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${lastWrite(survivor)}.` : '';
         sentences.push(`Every write that did not reach ${survivor.name} will be lost.${written}`);
     }
@@ -37945,8 +37149,8 @@ function describeLoss(facts, survivor, request) {
         sentences.push(`Every change since the snapshot will be lost. It dates from ${lastWrite(survivor)}.`);
         sentences.push('The data in volumes is not restored.');
     }
-    if ((0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .isAboutToRewind */ .oR)(facts))
-        sentences.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .describeDisruption */ .TT)(facts));
+    if ((0,_rewind_js__WEBPACK_IMPORTED_MODULE_8__/* .isAboutToRewind */ .oR)(facts))
+        sentences.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_8__/* .describeDisruption */ .TT)(facts));
     if (request.rewinds)
         return sentences.join(' ');
     const otherServers = facts.hosts.filter((host) => host !== survivor && (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeServer */ .GC)(host) && host.hasEtcdDatastore && !host.isSuperseded);
@@ -38025,7 +37229,325 @@ function planSuperseded(facts) {
 
 /***/ }),
 
-/***/ 13570:
+/***/ 32622:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  m: () => (/* binding */ checkReset),
+  z: () => (/* binding */ expectedIdentity)
+});
+
+// EXTERNAL MODULE: ./lib/diagnosis/views/blockers.js
+var blockers = __webpack_require__(1473);
+// EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
+var operations_advice = __webpack_require__(62719);
+// EXTERNAL MODULE: ./lib/state/etcd/voters.js
+var voters = __webpack_require__(41165);
+// EXTERNAL MODULE: ./lib/text/lists.js
+var lists = __webpack_require__(80314);
+// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
+var manual_actions = __webpack_require__(38044);
+// EXTERNAL MODULE: ./lib/diagnosis/finding.js
+var finding = __webpack_require__(988);
+// EXTERNAL MODULE: ./lib/diagnosis/node-names/conflicts.js
+var conflicts = __webpack_require__(18992);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/former-servers.js
+var former_servers = __webpack_require__(85705);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/operations/remedy.js
+var remedy = __webpack_require__(26884);
+// EXTERNAL MODULE: ./lib/plan/recovery/access.js
+var access = __webpack_require__(17457);
+// EXTERNAL MODULE: ./lib/plan/recovery/evidence.js
+var recovery_evidence = __webpack_require__(58114);
+// EXTERNAL MODULE: ./lib/plan/recovery/reset-refusals.js
+var reset_refusals = __webpack_require__(26148);
+;// CONCATENATED MODULE: ./lib/plan/recovery/fencing-checks.js
+
+
+
+
+
+
+
+
+
+
+
+
+const checkMemberNames = (facts, _survivor, request) => facts.hosts.flatMap((host) => {
+    const member = (0,recovery_evidence/* inspectionOf */.Ms)(request, host)?.member;
+    const { nodeName } = host.host;
+    if (!member || nodeName === null || (0,recovery_evidence/* nodeNameIn */.tq)(member) === nodeName || (0,voters/* isForeign */.jq)(facts, host))
+        return [];
+    const found = (0,conflicts/* explainRenamedHost */.o$)(facts, host, nodeName, (0,recovery_evidence/* nodeNameIn */.tq)(member));
+    return (0,finding/* findingToNotice */.jO)('unknown-node', { ...found, hosts: [host.name] });
+});
+const checkNoUnlistedMajority = (_facts, { name }, { evidence }) => {
+    const advice = (0,former_servers/* adviseUnlistedMajority */.aQ)(evidence.unlistedMajority);
+    return advice === null ? [] : [{ code: 'unreachable', hosts: [name], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
+};
+const checkNoUnlistedApi = (facts, { name }, { evidence }) => {
+    const advice = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
+    return advice === null ? [] : [{ code: 'has-quorum', hosts: [name], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
+};
+const checkFencing = (facts, survivor, request) => {
+    const servers = facts.hosts.filter((host) => (0,recovery_evidence/* mayBeOldServer */.Di)(request, host));
+    const forcible = servers.filter((host) => host.current === null || (!(0,voters/* isObserved */.XJ)(host) && !(0,voters/* hasSignOfServer */.AZ)(host)));
+    const toPowerOff = [...(0,lists/* namesOf */.eZ)(forcible), ...(0,recovery_evidence/* listUnlistedMembers */._v)(facts, survivor, request)];
+    const forced = [...toPowerOff.map((name) => (0,manual_actions/* powerOff */.DI)({ name })), (0,reset_refusals/* forcedRecovery */.h1)(survivor, request)];
+    return servers.flatMap((host) => forcible.includes(host)
+        ? requireForce(facts, host, forced)
+        : checkCanBeFenced(facts, host, [(0,manual_actions/* powerOff */.DI)(host), ...forced]));
+};
+function requireForce(facts, host, forced) {
+    if (facts.state.intent.forceUnreachable)
+        return [];
+    const refusals = (0,access/* checkAccess */.x)(facts, host);
+    if (host.answersSsh)
+        return (0,reset_refusals/* offerPowerOff */.jC)(host, refusals, forced);
+    const risk = (0,voters/* hasSignOfServer */.AZ)(host)
+        ? 'may still be running behind a network partition. Make sure that it is powered off'
+        : 'may be a server whose demotion was never applied. Make sure that it is powered off or runs only an agent';
+    const fix = `${host.name} cannot be fenced, and ${risk}, then run ${(0,remedy/* quoteCommands */.PH)(...forced)}.`;
+    return (0,reset_refusals/* addFallback */.wy)((0,reset_refusals/* appendText */.IM)(refusals, ` ${fix}`), ...forced);
+}
+function checkCanBeFenced(facts, host, forced) {
+    if (!host.isProvisioned)
+        return [];
+    if (facts.state.intent.skipGuards && host.service('server')?.guarded === false) {
+        const text = `${host.name} cannot be fenced because ${(0,option_names/* bareOption */.kx)('install-guards')} is never. Remove that ${(0,option_names/* optionNoun */.Ev)()}.`;
+        return (0,reset_refusals/* refuseReset */.wV)('guards', [host], text);
+    }
+    const refusals = (0,access/* checkAccess */.x)(facts, host);
+    return facts.nodeMapping.conflicts.has(host.name) ? refusals : (0,reset_refusals/* offerPowerOff */.jC)(host, refusals, forced);
+}
+const checkUnlistedMembers = (facts, survivor, request) => {
+    if (facts.state.intent.forceUnreachable)
+        return [];
+    const refuse = (cause, ...actions) => {
+        const text = `${cause} Such servers cannot be fenced, and may still be running behind a network partition. Put them back in the inventory, or make sure that they are powered off and run:`;
+        return (0,reset_refusals/* refuseReset */.wV)('unreachable', [survivor], text, ...actions, (0,reset_refusals/* forcedRecovery */.h1)(survivor, request));
+    };
+    const isMemberListKnown = Boolean((0,recovery_evidence/* inspectionOf */.Ms)(request, survivor)?.members?.length);
+    if (!isMemberListKnown && request.snapshot === null && (0,voters/* estimateMembership */.B7)(facts).possible.length === 1) {
+        const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
+        return refuse(cause, ...remedy/* MANUAL */.vE.actions);
+    }
+    const joinUrl = survivor.current?.joinUrl;
+    const isUntested = request.snapshot !== null && request.evidence.routeToApi?.kind === 'unknown';
+    if (isUntested && facts.joinUrls.namesNoHost(survivor) && joinUrl !== survivor.host.joinUrlFile) {
+        const cause = `${survivor.name} joins ${joinUrl}, which is no host of the inventory, so this clone may lack some servers. Pull first.`;
+        return refuse(cause, ...remedy/* MANUAL */.vE.actions);
+    }
+    const names = (0,recovery_evidence/* listUnlistedMembers */._v)(facts, survivor, request);
+    if (names.length === 0)
+        return [];
+    const cause = `The datastore on ${survivor.name} lists ${names.join(', ')} in etcd, but the inventory does not.`;
+    return refuse(cause, ...names.map((name) => (0,manual_actions/* powerOff */.DI)({ name })));
+};
+
+// EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
+var host_commands = __webpack_require__(74189);
+// EXTERNAL MODULE: ./lib/diagnosis/advice/stale-identity.js
+var stale_identity = __webpack_require__(66194);
+// EXTERNAL MODULE: ./lib/diagnosis/conditions.js + 8 modules
+var conditions = __webpack_require__(2930);
+// EXTERNAL MODULE: ./lib/state/etcd/members.js + 3 modules
+var members = __webpack_require__(82304);
+// EXTERNAL MODULE: ./lib/state/etcd/regaining-quorum.js
+var regaining_quorum = __webpack_require__(95234);
+// EXTERNAL MODULE: ./lib/state/observed/known.js
+var known = __webpack_require__(88313);
+// EXTERNAL MODULE: ./lib/text/time.js
+var text_time = __webpack_require__(61042);
+// EXTERNAL MODULE: ./lib/plan/recovery/unfinished.js + 1 modules
+var unfinished = __webpack_require__(54257);
+;// CONCATENATED MODULE: ./lib/plan/recovery/quorum-checks.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const checkNoQuorum = (facts, survivor, request) => {
+    const { members, hosts } = facts;
+    const serving = hosts.filter(({ name }) => members.servesApi(name));
+    if (serving.length > 0 && !request.rewinds)
+        return refuseWorkingCluster(facts, survivor, request, serving);
+    const foreign = hosts.filter(({ name }) => members.recoveries.oldServers.has(name) || members.servesForeignCluster(name));
+    if (foreign.length > 0)
+        return refuseOtherCluster(facts, foreign);
+    return request.rewinds ? [] : checkEtcdHasNoQuorum(facts, survivor, request);
+};
+function refuseWorkingCluster(facts, survivor, request, serving) {
+    const cause = `${facts.state.desired.cluster.name} has quorum: its API responds on ${(0,lists/* listOf */.c3)(serving)}.`;
+    if (facts.members.recoveries.isUnfinished) {
+        const abandon = (0,unfinished/* abandonRecoveryCommand */.Kb)(facts, survivor.name);
+        return (0,reset_refusals/* refuseReset */.wV)('has-quorum', serving, `${cause} To keep that cluster, run:`, abandon);
+    }
+    const { snapshot } = request;
+    if (snapshot !== null && snapshot !== facts.members.recoveries.lastReset?.snapshot) {
+        const text = `${cause} To restore the snapshot regardless, which discards every change since, run:`;
+        return (0,reset_refusals/* refuseReset */.wV)('has-quorum', serving, text, rewindCommand(facts, survivor, snapshot));
+    }
+    return (0,reset_refusals/* refuseReset */.wV)('has-quorum', serving, `${cause} To see whether a server needs a start or a rejoin, run:`, remedy/* STATUS */.XQ);
+}
+function rewindCommand({ state }, { name }, snapshot) {
+    const { forceUnreachable } = state.intent;
+    return { kind: 'recover', host: name, snapshot, forceUnreachable, allowRollback: true };
+}
+function offerRewind(facts, survivor, { snapshot }) {
+    if (snapshot === null)
+        return '';
+    return ` If you mean to discard that data, run ${(0,remedy/* quoteCommands */.PH)(rewindCommand(facts, survivor, snapshot))} instead.`;
+}
+function refuseOtherCluster(facts, foreign) {
+    const { name } = facts.state.desired.cluster;
+    const message = `A cluster that may not be ${name} responds on ${(0,lists/* listOf */.c3)(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
+    const superseded = foreign.filter((host) => facts.members.recoveries.oldServers.has(host.name));
+    const stops = superseded.length > 0
+        ? superseded.map(host_commands/* stopServer */.gG)
+        : (0,conditions/* detectInCluster */.BU)('second-cluster', facts).flatMap(({ fix }) => fix.shown);
+    const advice = (0,operations_advice/* advise */.TH)(stops.length > 0 ? `${message} To stop them and take its API down, run:` : message, ...stops);
+    return [
+        { code: 'two-identities', hosts: (0,lists/* namesOf */.eZ)(foreign), ...(0,operations_advice/* inlineCommands */.i5)((0,stale_identity/* addStaleIdentityAdvice */.d)(facts, advice)) },
+    ];
+}
+function checkEtcdHasNoQuorum(facts, survivor, request) {
+    const healthy = facts.hosts.filter((host) => {
+        const health = (0,known/* valueOr */.dd)(request.evidence.etcd.get(host.name) ?? recovery_evidence/* NOT_INSPECTED */.AH, null);
+        return !host.isSuperseded && (health === 'healthy' || health === 'NOSPACE');
+    });
+    if (healthy.length === 0)
+        return [];
+    const cause = `etcd has quorum on ${(0,lists/* listOf */.c3)(healthy)}, although the API does not respond. Its data is intact.`;
+    const message = `${cause}${offerRewind(facts, survivor, request)} Check the k3s log there:`;
+    return (0,reset_refusals/* refuseReset */.wV)('has-quorum', healthy, message, ...healthy.map(host_commands/* readLog */.x6));
+}
+const checkQuorumKnown = (facts, _survivor, { evidence }) => (0,blockers/* findClusterBlockers */.X)(facts, 'kubectl').filter(({ hosts }) => {
+    const health = evidence.etcd.get(hosts[0] ?? '') ?? recovery_evidence/* NOT_INSPECTED */.AH;
+    return health.kind === 'unknown' && !(0,known/* isNotRunning */.D9)(health);
+});
+const checkNotRestorable = (facts, survivor, request) => {
+    if (request.rewinds)
+        return [];
+    const memberCount = (0,voters/* estimateMembership */.B7)(facts).expected.length;
+    const wasSurvivorEmpty = survivor.recovery.marker?.formerMember === null;
+    const intact = (0,recovery_evidence/* listIntactVoters */.PB)(facts, request).filter((host) => !(host === survivor && wasSurvivorEmpty));
+    const stopped = (0,regaining_quorum/* votersToStart */.JE)(facts).filter((host) => intact.includes(host));
+    if (stopped.length === 0 || intact.length < (0,members/* quorumOf */.N)(memberCount))
+        return [];
+    if (intact.every((host) => host.recovery.marker !== null))
+        return [];
+    const cause = `Starting k3s on ${(0,lists/* listOf */.c3)(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${memberCount} servers.`;
+    if (facts.members.recoveries.isUnfinished) {
+        const text = `${cause} To start the servers that this recovery stopped, run:`;
+        return (0,reset_refusals/* refuseReset */.wV)('quorum-restorable', stopped, text, (0,unfinished/* abandonRecoveryCommand */.Kb)(facts, survivor.name));
+    }
+    const text = `${cause}${offerRewind(facts, survivor, request)} To start k3s there, run:`;
+    return (0,reset_refusals/* refuseReset */.wV)('quorum-restorable', stopped, text, ...(0,host_commands/* startServers */.B_)(stopped));
+};
+const checkNotRepeated = ({ members }, survivor, { snapshot, rewinds }) => {
+    const record = members.recoveries.lastReset;
+    const { name } = survivor;
+    if (record?.host !== name || !survivor.hasEtcdDatastore || survivor.isSuperseded)
+        return [];
+    const time = (0,text_time/* formatTime */.fU)(record.id);
+    if (!survivor.isUp('server') && !rewinds) {
+        const message = `${name} may be the only member since the recovery at ${time}, so starting it may restore quorum. Start k3s there first:`;
+        return (0,reset_refusals/* refuseReset */.wV)('quorum-restorable', [survivor], message, ...(0,host_commands/* startServers */.B_)([survivor]));
+    }
+    if (snapshot === null || snapshot !== record.snapshot)
+        return [];
+    const message = `The snapshot ${snapshot} was already restored on ${name} at ${time}. To discard every change since, copy it to another name and restore the copy.`;
+    return (0,reset_refusals/* refuseReset */.wV)('unusable-snapshot', [survivor], message);
+};
+
+// EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
+var rewind = __webpack_require__(97860);
+// EXTERNAL MODULE: ./lib/plan/recovery/survivor-and-snapshot-checks.js
+var survivor_and_snapshot_checks = __webpack_require__(34826);
+;// CONCATENATED MODULE: ./lib/plan/recovery/reset-checks.js
+
+
+
+
+
+
+
+
+
+const checkLayout = (facts) => (0,blockers/* findClusterBlockers */.X)(facts, 'layout');
+const checkNoConflictingDatastores = (facts) => (0,blockers/* findClusterBlockers */.X)(facts, 'identity');
+const checkCommitFitsHosts = ({ hosts, members }, _survivor, { snapshot }) => {
+    if (snapshot === null || members.isApiUp)
+        return [];
+    const isServer = (host) => host.hasEtcdDatastore && !host.isSuperseded && host.runningRole !== 'agent' && host.current?.roleFile !== 'agent';
+    const undeclared = hosts.filter((host) => host.desiredRole === 'agent' && isServer(host));
+    const declared = hosts.filter((host) => host.desiredRole === 'server' && host.runningRole !== 'agent');
+    if (undeclared.length === 0 || (declared.length + undeclared.length) % 2 === 0)
+        return [];
+    const text = `This commit declares an agent where ${(0,lists/* listOf */.c3)(undeclared)} ${undeclared.length === 1 ? 'has' : 'have'} a server's datastore. If the clone is behind, pull. If that demotion was never applied, revert it. Then run this again.`;
+    return (0,reset_refusals/* refuseReset */.wV)('pending-change', undeclared, text);
+};
+const FIRST_CHECKS = [
+    checkNoQuorum,
+    checkNoUnlistedApi,
+    survivor_and_snapshot_checks/* checkSurvivorAccess */.rw,
+    checkLayout,
+    checkNotRestorable,
+    rewind/* checkRewind */.qk,
+    checkCommitFitsHosts,
+];
+const CHECKS_OF_NEW_RECOVERY = [checkQuorumKnown, survivor_and_snapshot_checks/* checkUsableServer */.OG, survivor_and_snapshot_checks/* checkSameCluster */.Ru, survivor_and_snapshot_checks/* checkSource */.As, checkNotRepeated];
+const CHECKS_OF_CONTINUED_RECOVERY = [survivor_and_snapshot_checks/* checkSameMachine */.md, survivor_and_snapshot_checks/* checkSameDatastore */.UG];
+const CHECKS_OF_OTHER_SERVERS = [
+    checkNoConflictingDatastores,
+    checkMemberNames,
+    checkNoUnlistedMajority,
+    checkFencing,
+    checkUnlistedMembers,
+];
+function checkReset(facts, survivor, request) {
+    const isContinued = survivor.recovery.marker?.id === request.id;
+    const survivorChecks = isContinued ? CHECKS_OF_CONTINUED_RECOVERY : CHECKS_OF_NEW_RECOVERY;
+    for (const check of [...FIRST_CHECKS, ...survivorChecks, ...CHECKS_OF_OTHER_SERVERS]) {
+        const refusals = check(facts, survivor, request);
+        if (refusals.length === 0)
+            continue;
+        return isContinued ? refusals : refusals.map((each) => offerOtherSurvivor(facts, request, each));
+    }
+    return [];
+}
+function offerOtherSurvivor(facts, request, refusal) {
+    const other = refusal.code === 'unusable-survivor' ? (0,survivor_and_snapshot_checks/* findOtherSurvivor */._t)(facts, request) : undefined;
+    if (other === undefined)
+        return refusal;
+    const advice = (0,operations_advice/* advise */.TH)(`${refusal.message} To use ${other.name}, run:`, { kind: 'recover', host: other.name });
+    return { ...refusal, ...(0,operations_advice/* inlineCommands */.i5)(advice) };
+}
+function expectedIdentity({ hosts }, survivor) {
+    const candidates = [survivor, ...hosts.filter(voters/* mayBeServer */.GC)];
+    return candidates.find((host) => host.current?.clusterId)?.current?.clusterId ?? null;
+}
+
+
+/***/ }),
+
+/***/ 26148:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -38042,7 +37564,7 @@ function planSuperseded(facts) {
 /* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35454);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2776);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54257);
 
 
 
@@ -38068,8 +37590,8 @@ function offerPowerOff({ name }, refusals, actions) {
     });
 }
 function offerAbandonment(facts, survivor, refusals) {
-    const isPending = facts.members.recoveries.pending.length > 0;
-    const exit = isPending ? [(0,_blockers_js__WEBPACK_IMPORTED_MODULE_4__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name)] : [];
+    const isPending = facts.members.recoveries.isUnfinished;
+    const exit = isPending ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_4__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name)] : [];
     const advice = isPending ? ` To give up this recovery first, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...exit)}.` : '';
     return addFallback(appendText(refusals, advice), ...exit, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
 }
@@ -38108,7 +37630,7 @@ function forcedRecovery({ name }, { snapshot, rewinds }) {
 /* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(66305);
 /* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60217);
 /* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(17457);
-/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(13570);
+/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(26148);
 
 
 
@@ -38150,12 +37672,12 @@ const checkLists = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_
 const checkOutsideCluster = ({ state: { intent } }) => {
     if (intent.runnerUnknown !== undefined) {
         const text = `The pods could not be listed (${intent.runnerUnknown}), so this job may run in one of them. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseLeavingCluster */ .T)(intent)}`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unknown-state', [], text);
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unknown-state', [], text);
     }
     if (intent.runsOn.length === 0)
         return [];
     const text = `This job runs in a pod of this cluster, which the restore would end. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseLeavingCluster */ .T)(intent)}`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('runs-on-node', [], text);
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('runs-on-node', [], text);
 };
 const checkRolesApplied = ({ hosts }) => {
     const changed = hosts.filter(({ desiredRole, runningRole, isMember, node }) => {
@@ -38166,14 +37688,14 @@ const checkRolesApplied = ({ hosts }) => {
     if (changed.length === 0)
         return [];
     const text = `The role of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(changed)} differs from the inventory, and a restore changes no role. Revert that edit, or apply it first:`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('pending-change', changed, text, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ);
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('pending-change', changed, text, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ);
 };
 const checkNoneOutOfReach = ({ hosts, state }) => {
     const running = hosts.filter((host) => host.current === null && host.isMember && host.node?.ready === true);
     if (running.length === 0 || !state.intent.forceUnreachable)
         return [];
     const text = `The server on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(running)} cannot be fenced, and its Node is still Ready. Restore SSH access, or power it off and wait a minute. Then run this again.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unreachable', running, text);
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unreachable', running, text);
 };
 const checkCanRejoin = (facts, survivor) => {
     const blocker = facts.members.voters.length > 1 ? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__/* .versionBlocker */ .fK)(facts, survivor) : null;
@@ -38183,7 +37705,7 @@ const checkCanRejoin = (facts, survivor) => {
     if (crashing.length === 0)
         return findDifferingFlags(facts, survivor);
     const text = `k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(crashing)}, which could keep the other servers from rejoining. Power off a server that you cannot repair. Otherwise, fix the error in its log:`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unhealthy-voter', crashing, text, ...crashing.map(_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_0__/* .readLog */ .x6));
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unhealthy-voter', crashing, text, ...crashing.map(_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_0__/* .readLog */ .x6));
 };
 const checkSpace = (facts, _survivor, { evidence }) => {
     const probes = evidence.probes ?? new Map();
@@ -38194,10 +37716,10 @@ const checkSpace = (facts, _survivor, { evidence }) => {
         .flatMap((host) => {
         const disk = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_13__/* .measured */ .j)(probes, host.name, (probe) => probe.disk);
         if (disk.kind === 'unknown')
-            return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unknown-state', [host], `The free disk space of ${host.name} could not be read: ${disk.why}. Fix that, then run this again.`);
+            return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unknown-state', [host], `The free disk space of ${host.name} could not be read: ${disk.why}. Fix that, then run this again.`);
         const { freeBytes, path } = disk.value;
         const text = `${host.name} has ${(0,_preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .formatBytes */ .z3)(freeBytes)} free in ${path}, and its new etcd member needs ${(0,_preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .formatBytes */ .z3)(needed)}. Free some space, then run this again.`;
-        return freeBytes < needed ? (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('no-space', [host], text) : [];
+        return freeBytes < needed ? (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('no-space', [host], text) : [];
     });
 };
 function findDifferingFlags(facts, survivor) {
@@ -38275,10 +37797,6 @@ var host_plan = __webpack_require__(66305);
 var abandon = __webpack_require__(67354);
 // EXTERNAL MODULE: ./lib/plan/recovery/access.js
 var access = __webpack_require__(17457);
-// EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
-var blockers = __webpack_require__(2776);
-// EXTERNAL MODULE: ./lib/plan/recovery/checks.js + 2 modules
-var checks = __webpack_require__(63713);
 // EXTERNAL MODULE: ./lib/plan/recovery/evidence.js
 var evidence = __webpack_require__(58114);
 // EXTERNAL MODULE: ./lib/plan/recovery/files.js
@@ -38286,7 +37804,7 @@ var recovery_files = __webpack_require__(66200);
 // EXTERNAL MODULE: ./lib/plan/recovery/old-servers.js
 var old_servers = __webpack_require__(63259);
 // EXTERNAL MODULE: ./lib/diagnosis/views/blockers.js
-var views_blockers = __webpack_require__(1473);
+var blockers = __webpack_require__(1473);
 // EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
 var advice = __webpack_require__(62719);
 // EXTERNAL MODULE: ./lib/operations/refusal.js
@@ -38299,6 +37817,8 @@ var file_updates = __webpack_require__(33319);
 var host_steps = __webpack_require__(64276);
 // EXTERNAL MODULE: ./lib/plan/rules/host-blockers.js
 var host_blockers = __webpack_require__(60217);
+// EXTERNAL MODULE: ./lib/plan/recovery/unfinished.js + 1 modules
+var unfinished = __webpack_require__(54257);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/rebuild.js
 
 
@@ -38319,7 +37839,7 @@ function planRebuild(facts, survivor) {
     return { steps, refused: refused.map((refusal) => offerToEnd(facts, survivor, refusal)) };
 }
 function offerToEnd(facts, survivor, refusal) {
-    const exit = [(0,blockers/* abandonRecoveryCommand */.Kb)(facts, survivor.name), operations_remedy/* STATUS */.XQ];
+    const exit = [(0,unfinished/* abandonRecoveryCommand */.Kb)(facts, survivor.name), operations_remedy/* STATUS */.XQ];
     const actions = refusal.remedy?.actions ?? operations_remedy/* MANUAL */.vE.actions;
     const isFixKeptOut = actions.some((action) => (0,operations_remedy/* isWritingCommand */.G2)(action) && action.kind !== 'recover');
     const when = isFixKeptOut ? 'Before that' : 'If that is not possible';
@@ -38330,7 +37850,7 @@ function offerToEnd(facts, survivor, refusal) {
     };
 }
 function planStages(facts, survivor) {
-    const untrusted = [...checkSingleCluster(facts), ...(0,views_blockers/* findClusterBlockers */.X)(facts, 'lists')];
+    const untrusted = [...checkSingleCluster(facts), ...(0,blockers/* findClusterBlockers */.X)(facts, 'lists')];
     if (untrusted.length > 0)
         return (0,host_plan/* stop */.ds)(untrusted);
     const superseded = (0,old_servers/* planSuperseded */.a)(facts);
@@ -38420,10 +37940,12 @@ function checkVoters(facts) {
     return [{ code: 'unhealthy-voter', hosts, ...(0,advice/* inlineCommands */.i5)((0,advice/* advise */.TH)(message, ...logs)), retryable: true }];
 }
 
+// EXTERNAL MODULE: ./lib/plan/recovery/reset-checks.js + 2 modules
+var reset_checks = __webpack_require__(32622);
 // EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
 var rewind = __webpack_require__(97860);
-// EXTERNAL MODULE: ./lib/plan/recovery/survivor-checks.js
-var survivor_checks = __webpack_require__(54927);
+// EXTERNAL MODULE: ./lib/plan/recovery/survivor-and-snapshot-checks.js
+var survivor_and_snapshot_checks = __webpack_require__(34826);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/steps.js
 
 
@@ -38453,18 +37975,18 @@ function planRecovery(facts, request) {
     const survivor = facts.host(facts.state.intent.host ?? '');
     if (survivor === undefined)
         throw new Error('The host to recover from is not in this cluster.');
-    const conflicts = [...(0,blockers/* checkRecoveryFiles */.Pe)(facts), ...checkOwnership(facts, request)];
+    const conflicts = [...(0,unfinished/* checkRecoveryFiles */.Pe)(facts), ...checkOwnership(facts, request)];
     if (conflicts.length > 0)
         return (0,host_plan/* stop */.ds)(conflicts);
     if (request.abandons)
         return (0,abandon/* planAbandonment */.d)(facts, survivor, request);
     const otherRecovery = pending.find((each) => each.host !== survivor.name || each.snapshot !== request.snapshot || each.id > request.id);
     if (otherRecovery !== undefined)
-        return (0,host_plan/* stop */.ds)([(0,blockers/* refusePending */.KO)(facts, otherRecovery)]);
+        return (0,host_plan/* stop */.ds)([(0,unfinished/* refusePending */.KO)(facts, otherRecovery)]);
     const isReset = lastReset !== null && lastReset.id >= request.id;
     if (isReset && pending.length === 0)
         return planEnding(facts, survivor);
-    const refused = isReset ? (0,survivor_checks/* checkSurvivorAccess */.rw)(facts, survivor, request) : (0,checks/* checkReset */.m)(facts, survivor, request);
+    const refused = isReset ? (0,survivor_and_snapshot_checks/* checkSurvivorAccess */.rw)(facts, survivor, request) : (0,reset_checks/* checkReset */.m)(facts, survivor, request);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
     const lastSnapshot = (0,rewind/* planLastSnapshot */.YI)(facts, survivor);
@@ -38514,7 +38036,7 @@ function planControlPlane(facts, survivor, request, record, isReset) {
 function buildRecord(facts, survivor, request) {
     const { id, snapshot } = request;
     const { identity, formerMember } = facts.members.recoveries.pending.find((marker) => marker.id === id) ?? {
-        identity: (0,checks/* expectedIdentity */.z)(facts, survivor),
+        identity: (0,reset_checks/* expectedIdentity */.z)(facts, survivor),
         formerMember: (0,evidence/* inspectionOf */.Ms)(request, survivor)?.member ?? null,
     };
     return { id, host: survivor.name, snapshot, identity, formerMember, member: null };
@@ -38541,7 +38063,7 @@ function planStart(facts, survivor) {
     }
     if (steps.length > 0)
         return (0,host_plan/* runSteps */.rl)(steps);
-    const remedy = { actions: [(0,host_commands/* readLog */.x6)(survivor)], fallback: [(0,blockers/* abandonRecoveryCommand */.Kb)(facts, survivor.name)] };
+    const remedy = { actions: [(0,host_commands/* readLog */.x6)(survivor)], fallback: [(0,unfinished/* abandonRecoveryCommand */.Kb)(facts, survivor.name)] };
     const message = `The reset on ${survivor.name} has finished, but the recovered cluster does not respond. Check the k3s log with ${(0,operations_remedy/* quoteCommands */.PH)(...remedy.actions)}, then run this again. To start over, run ${(0,operations_remedy/* quoteCommands */.PH)(...remedy.fallback)}.`;
     return (0,host_plan/* stop */.ds)([{ code: 'no-majority', message, hosts: [survivor.name], retryable: true, remedy }]);
 }
@@ -38549,7 +38071,7 @@ function planStart(facts, survivor) {
 
 /***/ }),
 
-/***/ 54927:
+/***/ 34826:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -38576,9 +38098,9 @@ function planStart(facts, survivor) {
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(80314);
 /* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(69549);
 /* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(17457);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(2776);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(58114);
-/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(13570);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(58114);
+/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(26148);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(54257);
 
 
 
@@ -38600,15 +38122,15 @@ function planStart(facts, survivor) {
 const checkSurvivorAccess = (facts, survivor) => {
     const other = facts.hosts.find((host) => host !== survivor && host.hasEtcdDatastore);
     const hint = survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_10__/* .checkAccess */ .x)(facts, survivor), hint));
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_10__/* .checkAccess */ .x)(facts, survivor), hint));
 };
 const checkUsableServer = (facts, survivor, { snapshot }) => {
     const { name, current } = survivor;
-    const unusable = (cause, fix = 'Choose another server.') => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
+    const unusable = (cause, fix = 'Choose another server.') => (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
     const orSnapshot = `Choose another server, or restore a snapshot with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
     if (survivor.isUp('agent') && survivor.isUp('server') && survivor.hasEtcdDatastore) {
         const text = `${name} runs an agent next to its server. Stop the agent, then run this again:`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
     }
     if (survivor.service('server')?.state === 'absent' || survivor.isUp('agent')) {
         return unusable(`${name} is not set up as a server.`);
@@ -38626,7 +38148,7 @@ const checkUsableServer = (facts, survivor, { snapshot }) => {
             return unusable(`${name} has no etcd datastore.`, orSnapshot);
         const hasNewerData = (host) => host !== survivor && host.hasEtcdDatastore && !host.isSuperseded;
         if (survivor.isSuperseded && facts.hosts.some(hasNewerData)) {
-            return unusable((0,_blockers_js__WEBPACK_IMPORTED_MODULE_11__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
+            return unusable((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
         }
     }
     if (current?.hostsHeadscale) {
@@ -38656,9 +38178,9 @@ const checkSameCa = (facts, survivor, request) => {
     const cause = `${name} may belong to another cluster: the other nodes (${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .listOf */ .c3)(others)}) trust a different CA.`;
     const agents = others.filter((host) => host.runningRole === 'agent');
     if (agents.length === 0)
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
     const text = `${cause} ${CHECK_ADDRESS} If these agents joined a second cluster instead, stop them and recover. The recovery starts them again:`;
-    const sameCommand = { ...(0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
+    const sameCommand = { ...(0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
     const advice = (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .advise */ .TH)(text, ...agents.map((host) => (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(host, 'agent')), sameCommand));
     return [{ code: 'unusable-survivor', hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .inlineCommands */ .i5)(advice) }];
 };
@@ -38671,8 +38193,8 @@ function refuseForeignSurvivor(facts, survivor, text, mismatched) {
 }
 const checkSource = (facts, survivor, { snapshot, evidence }) => {
     const { name, current } = survivor;
-    const refuse = (code, message) => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)(code, [survivor], message);
-    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .NOT_INSPECTED */ .AH;
+    const refuse = (code, message) => (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)(code, [survivor], message);
+    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .NOT_INSPECTED */ .AH;
     if (inspection.kind === 'unknown') {
         const message = `The datastore on ${name} could not be checked: ${inspection.why}. Fix that, then run this again.`;
         return refuse('unknown-state', message);
@@ -38714,29 +38236,233 @@ const checkSameDatastore = (facts, survivor, request) => {
         return [];
     if ((0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_9__/* .hasDamagedDatabase */ .Zh)(request.evidence, survivor.name)) {
         const text = `The database on ${survivor.name} is damaged. To give this recovery up and find another source, run:`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_blockers_js__WEBPACK_IMPORTED_MODULE_11__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .STATUS */ .XQ);
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .STATUS */ .XQ);
     }
-    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
+    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
         return [];
     const message = `${survivor.name} no longer has the etcd datastore with which the recovery began. Check its ansible_host and its disk.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
 };
 const checkSameMachine = (facts, survivor) => {
     const { marker } = survivor.recovery;
-    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .findMovedSurvivor */ .zG)(facts, marker);
+    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .findMovedSurvivor */ .zG)(facts, marker);
     if (moved === undefined)
         return [];
     const message = `The recovery began on the node ${moved.current?.nodeName}, which now answers at the address of ${moved.name} and not at that of ${survivor.name}. If their ansible_host or hostnames are wrong, correct them, then run this again.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
 };
 function findOtherSurvivor(facts, request) {
     const crashRank = (host) => Number((0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_17__/* .isCrashingInRecovery */ .um)(host, request.evidence));
-    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
+    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
     const checks = [checkUsableServer, checkSameCluster, checkSource];
     const isUsable = (host) => checks.every((check) => check(facts, host, { ...request, snapshot: null }).length === 0);
-    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .listIntactVoters */ .PB)(facts, request)
+    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .listIntactVoters */ .PB)(facts, request)
         .toSorted((a, b) => crashRank(a) - crashRank(b) || lastWrite(b) - lastWrite(a))
         .find((host) => host.name !== facts.state.intent.host && host.desiredRole === 'server' && isUsable(host));
+}
+
+
+/***/ }),
+
+/***/ 54257:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  Kb: () => (/* binding */ abandonRecoveryCommand),
+  fe: () => (/* binding */ adviseUnfinishedRecovery),
+  O4: () => (/* binding */ checkRecoveries),
+  Pe: () => (/* binding */ checkRecoveryFiles),
+  Oy: () => (/* binding */ describeSuperseded),
+  KO: () => (/* binding */ refusePending)
+});
+
+// EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
+var host_commands = __webpack_require__(74189);
+// EXTERNAL MODULE: ./lib/diagnosis/advice/manual-actions.js
+var manual_actions = __webpack_require__(38044);
+// EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
+var advice = __webpack_require__(62719);
+// EXTERNAL MODULE: ./lib/operations/remedy.js
+var remedy = __webpack_require__(26884);
+// EXTERNAL MODULE: ./lib/state/etcd/voters.js
+var voters = __webpack_require__(41165);
+// EXTERNAL MODULE: ./lib/text/lists.js
+var lists = __webpack_require__(80314);
+// EXTERNAL MODULE: ./lib/text/time.js
+var time = __webpack_require__(61042);
+// EXTERNAL MODULE: ./lib/diagnosis/finding.js
+var finding = __webpack_require__(988);
+// EXTERNAL MODULE: ./lib/diagnosis/host/access.js
+var access = __webpack_require__(112);
+// EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/beyond-repair.js
+var beyond_repair = __webpack_require__(95621);
+;// CONCATENATED MODULE: ./lib/plan/recovery/unconfirmed.js
+
+
+
+
+
+
+
+
+
+
+function checkUnconfirmedRecoveries(facts) {
+    const unconfirmed = facts.members.recoveries.unconfirmedFiles;
+    const newest = unconfirmed[0]?.record;
+    if (newest === undefined)
+        return [];
+    const withFiles = facts.hosts.filter(({ name }) => unconfirmed.some(({ holder, record }) => holder === name && record.id === newest.id));
+    return [refuseFiles(facts, withFiles, newest), ...withFiles.flatMap((host) => checkRemovable(facts, host))];
+}
+function refuseFiles(facts, withFiles, newest) {
+    const refusal = { code: 'stray-recovery', hosts: (0,lists/* namesOf */.eZ)(withFiles) };
+    const cause = describeCause(facts, withFiles, newest);
+    const ifDrill = adviseIfDrill(withFiles, newest.host);
+    const unseenServers = facts.hosts.filter((host) => host.desiredRole === 'server' && !(0,voters/* isObserved */.XJ)(host));
+    const withDatastore = withFiles.find((host) => host.hasEtcdDatastore);
+    if (unseenServers.length > 0 && withDatastore === undefined) {
+        const message = `${cause} First bring back ${(0,lists/* listOf */.c3)(unseenServers)}, which may hold the recovered cluster. ${ifDrill.text}`;
+        const actions = [...unseenServers.map(manual_actions/* reconnect */.M6), remedy/* STATUS */.XQ];
+        return { ...refusal, message, remedy: { actions, fallback: ifDrill.actions } };
+    }
+    const ifReal = adviseIfReal(facts, withDatastore, newest.host);
+    if (ifReal === null)
+        return { ...refusal, message: `${cause} ${ifDrill.text}`, remedy: { actions: ifDrill.actions } };
+    const message = `${cause} ${ifDrill.text} ${ifReal.text}`;
+    return { ...refusal, message, remedy: { actions: ifDrill.actions, fallback: ifReal.actions } };
+}
+function checkRemovable(facts, host) {
+    const { name, current } = host;
+    const found = (0,access/* obstacle */.ET)(facts, host);
+    if (found === null || current?.engine !== undefined)
+        return [];
+    const mustKeepRunning = host.isHealthyVoter || facts.nodeMapping.conflicts.has(name);
+    const text = `Only if the files of the recovery are obsolete but cannot be deleted, and ${name} is beyond repair, power it off and run this again.`;
+    const giveUp = (0,advice/* adviseInWords */.Xs)(text, { kind: 'manual' }, (0,manual_actions/* powerOff */.DI)(host), remedy/* STATUS */.XQ);
+    const fix = mustKeepRunning ? found.fix : (0,beyond_repair/* addAlternative */.$W)(found.fix, giveUp);
+    return [(0,finding/* findingToNotice */.jO)('stray-recovery', { ...found, fix, hosts: [name] })];
+}
+function describeCause(facts, withFiles, { id, host: survivor }) {
+    const hasStoppedServer = facts.hosts.some((host) => host.hasEtcdDatastore && host.runningRole === null);
+    const isOutage = hasStoppedServer && !facts.members.isApiUp;
+    const warning = isOutage ? ' Until that is settled, no stopped server is safe to start.' : '';
+    const has = withFiles.length === 1 ? 'has' : 'have';
+    return `${(0,lists/* listNames */.Zv)((0,lists/* namesOf */.eZ)(withFiles))} ${has} the files of a recovery from ${survivor} at ${(0,time/* formatTime */.fU)(id)}, but no server confirms it.${warning}`;
+}
+function adviseIfDrill(withFiles, survivor) {
+    const removals = withFiles.map(host_commands/* removeRecoveryFiles */.jF);
+    const drillHost = withFiles.find((host) => host.hasEtcdDatastore && (host.name === survivor || !host.isHealthyVoter));
+    const first = drillHost
+        ? `If the datastore on ${drillHost.name} is from a drill, first stop k3s there and move server/db in its data directory aside. `
+        : '';
+    return {
+        text: `${first}If the files are from a restore drill or another cluster, or the recovered cluster is gone for good, run ${(0,remedy/* quoteCommands */.PH)(...removals)}.`,
+        actions: [{ kind: 'manual' }, ...removals, remedy/* STATUS */.XQ],
+    };
+}
+function adviseIfReal(facts, withDatastore, survivor) {
+    const recovered = withDatastore ?? facts.host(survivor);
+    if (recovered !== undefined && (0,voters/* isObserved */.XJ)(recovered) && !recovered.hasEtcdDatastore)
+        return null;
+    const name = recovered?.name ?? survivor;
+    if (recovered?.desiredRole !== 'server') {
+        const text = `If the recovery was real, declare ${name} as a server, and run this again.`;
+        return { text, actions: [{ kind: 'declare', host: name, role: 'server' }] };
+    }
+    const others = facts.hosts.filter((host) => host !== recovered);
+    const running = others.filter((host) => host.isUp('server'));
+    const stopped = others.filter((host) => host.hasEtcdDatastore && host.runningRole === null);
+    if (withDatastore === undefined || running.length + stopped.length === 0)
+        return null;
+    const fix = running.length > 0
+        ? `stop k3s on ${(0,lists/* listOf */.c3)(running)}, which takes their API down, and run this again`
+        : `move server/db in the data directory aside on ${(0,lists/* listOf */.c3)(stopped)}, and run this again`;
+    return { text: `Only if ${name} has the data to keep, ${fix}.`, actions: [{ kind: 'manual' }] };
+}
+
+;// CONCATENATED MODULE: ./lib/plan/recovery/unfinished.js
+
+
+
+
+
+
+
+
+function checkRecoveryFiles({ hosts }) {
+    return hosts.flatMap(({ name, current }) => {
+        if (current?.recovery?.kind !== 'unknown')
+            return [];
+        const message = `The state of a recovery is unknown on ${name}: ${current.recovery.why}. Delete that file there, then run this again.`;
+        return [{ code: 'unknown-state', message, hosts: [name] }];
+    });
+}
+function continueRecoveryCommand({ hosts }, { host, snapshot }) {
+    const forceUnreachable = hosts.some((each) => !(0,voters/* isObserved */.XJ)(each) && (0,voters/* mayBeServer */.GC)(each));
+    return { kind: 'recover', host, ...(snapshot !== null && { snapshot }), forceUnreachable };
+}
+function abandonRecoveryCommand(facts, survivor) {
+    const isListed = facts.host(survivor)?.entry.leaving === false;
+    const host = isListed ? survivor : (facts.state.desired.cluster.servers[0] ?? survivor);
+    return { kind: 'recover', host, abandon: true };
+}
+function adviseUnfinishedRecovery(facts, marker) {
+    const cause = `A recovery from ${marker.host} began at ${(0,time/* formatTime */.fU)(marker.id)} and has not finished.`;
+    const abandon = abandonRecoveryCommand(facts, marker.host);
+    if (facts.host(marker.host)?.desiredRole !== 'server')
+        return (0,advice/* advise */.TH)(`${cause} That host is no longer declared as a server. To give the recovery up, run:`, abandon);
+    const hasReset = facts.hosts.some(({ recovery }) => recovery.record?.id === marker.id);
+    if (!hasReset && facts.members.apiServers.length > 0)
+        return (0,advice/* advise */.TH)(`${cause} The cluster has quorum without it. To give the recovery up, run:`, abandon);
+    const unfenced = facts.hosts.filter((host) => host.current === null && host.name !== marker.host && !host.isMember && (0,voters/* mayBeServer */.GC)(host));
+    const text = `${cause} To give it up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}. To continue it${unfenced.length > 0 ? ' with every unreachable server powered off' : ''}, run:`;
+    return (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text, ...unfenced.map(manual_actions/* powerOff */.DI), continueRecoveryCommand(facts, marker)), abandon);
+}
+function refusePending(facts, marker) {
+    return { code: 'recovery-pending', hosts: [marker.host], ...(0,advice/* inlineCommands */.i5)(adviseUnfinishedRecovery(facts, marker)) };
+}
+function checkRecoveries(facts) {
+    const { pending, lastReset } = facts.members.recoveries;
+    const unreadable = checkRecoveryFiles(facts);
+    if (unreadable.length > 0)
+        return unreadable;
+    if (pending[0] !== undefined)
+        return [refusePending(facts, pending[0])];
+    const unconfirmed = checkUnconfirmedRecoveries(facts);
+    if (unconfirmed.length > 0)
+        return unconfirmed;
+    return lastReset === null ? [] : checkSuperseded(facts);
+}
+function checkSuperseded(facts) {
+    const { members, state, hosts } = facts;
+    const { oldServers } = members.recoveries;
+    const names = (0,lists/* namesOf */.eZ)(hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)));
+    const refuse = (fix, ...actions) => ({
+        code: 'superseded',
+        message: `${describeSuperseded(facts, names)} ${fix}`,
+        hosts: names,
+        remedy: (0,remedy/* remedyOf */.SM)(...actions),
+    });
+    if (names.length > 0 && state.desired.cluster.isEnabled !== true) {
+        const fix = 'Apply once with fleet_role_enabled: true, which fences these servers, before you turn fleet-role off.';
+        return [refuse(fix, { kind: 'enable' }, remedy/* APPLY */.pJ)];
+    }
+    if (oldServers.size === 0 || members.isApiUp)
+        return [];
+    const actions = [...hosts.filter(({ name }) => oldServers.has(name)).map(host_commands/* stopServer */.gG), remedy/* STATUS */.XQ];
+    const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')}, which takes the old cluster's API down. Then find out what the recovered servers need: ${(0,remedy/* quoteCommands */.PH)(...actions)}.`;
+    const refusal = refuse(fix, ...actions);
+    return hosts.some((host) => host.did('start-service')) ? [{ ...refusal, retryable: true }] : [refusal];
+}
+function describeSuperseded({ members }, names) {
+    const { lastReset: record, oldServers } = members.recoveries;
+    const [has, runs] = names.length === 1 ? ['has', 'runs'] : ['have', 'run'];
+    const recovery = record === null ? 'the recovery' : `the recovery from ${record.host} at ${(0,time/* formatTime */.fU)(record.id)}`;
+    const serving = names.some((name) => oldServers.has(name)) ? `, and ${runs} a second cluster` : '';
+    return `${names.join(', ')} ${has} a datastore from before ${recovery}${serving}.`;
 }
 
 
@@ -40856,7 +40582,7 @@ const requireReplacementFirst = (facts, host) => {
     const missing = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember);
     if (missing[0] === undefined)
         return null;
-    const names = missing.map(({ name }) => name).join(', ');
+    const names = (0,lists/* namesOf */.eZ)(missing).join(', ');
     const cause = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined.`;
     return refuseBecauseOf(facts, 'pending-change', host, cause, missing[0]);
 };
@@ -41115,7 +40841,7 @@ const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ);
 };
 const versionBlocker = (_facts, host) => {
-    const version = host.node?.version ?? '';
+    const version = host.nodeVersion;
     if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .isOlderThan */ .UM)(version, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .OLDEST_SUPPORTED */ .nq))
         return null;
     const message = `${host.name} runs k3s ${version}, but role changes require ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
@@ -41143,6 +40869,273 @@ const accessBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6
 const datastoreUnknownBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('files');
 const identityBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('machine');
 const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscaleServer);
+
+
+/***/ }),
+
+/***/ 19359:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  uB: () => (/* binding */ planRound),
+  Dv: () => (/* binding */ planSteps),
+  On: () => (/* binding */ restoresApi),
+  RI: () => (/* binding */ simulateStep)
+});
+
+// EXTERNAL MODULE: ./lib/state/adoption.js
+var adoption = __webpack_require__(62801);
+// EXTERNAL MODULE: ./lib/state/facts.js + 4 modules
+var state_facts = __webpack_require__(51077);
+// EXTERNAL MODULE: ./lib/plan/host-plan.js
+var host_plan = __webpack_require__(66305);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 11 modules
+var next_steps = __webpack_require__(8456);
+// EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
+var end_state = __webpack_require__(32653);
+// EXTERNAL MODULE: ./lib/operations/step-properties.js
+var step_properties = __webpack_require__(33378);
+// EXTERNAL MODULE: ./lib/state/desired.js
+var state_desired = __webpack_require__(82635);
+// EXTERNAL MODULE: ./lib/state/memoize.js
+var memoize = __webpack_require__(88545);
+// EXTERNAL MODULE: ./lib/state/observed/known.js
+var known = __webpack_require__(88313);
+;// CONCATENATED MODULE: ./lib/state/cluster-subset.js
+
+
+
+function buildSubset(whole, hosts, servers) {
+    const { desired, observed, intent } = whole.state;
+    const names = hosts.map(({ name }) => name);
+    const observations = new Map();
+    for (const { name, observation } of hosts)
+        if (observation !== null)
+            observations.set(name, observation);
+    const nodes = new Map(nodesWithoutHost(whole));
+    for (const { host, node } of hosts)
+        if (node !== null)
+            nodes.set(host.nodeName ?? '', node);
+    const done = hosts.flatMap(({ doneSteps }) => doneSteps);
+    return {
+        intent,
+        desired: { ...desired, hosts: (0,state_desired/* hostsNamed */.p2)(desired.hosts, names) },
+        observed: {
+            ...observed,
+            hosts: observations,
+            servers: withNodes(servers, nodes),
+            done,
+            nodeMapping: whole.nodeMapping,
+        },
+    };
+}
+function mergeSubsets({ state, members }, subsets) {
+    const { observed } = state;
+    const hosts = new Map([...observed.hosts, ...subsets.flatMap((each) => [...each.state.observed.hosts])]);
+    const nodes = new Map([...(members.nodes ?? []), ...subsets.flatMap((each) => [...(each.members.nodes ?? [])])]);
+    const latest = subsets.at(-1)?.state.observed ?? observed;
+    return { ...latest, hosts, servers: withNodes(latest.servers, nodes), done: observed.done };
+}
+const nodesWithoutHost = (0,memoize/* memoize */.B)(({ hosts, members }) => {
+    const names = new Set(hosts.map(({ host }) => host.nodeName));
+    return [...(members.nodes ?? [])].filter(([name]) => !names.has(name));
+});
+function withNodes(servers, nodes) {
+    return new Map([...servers].map(([name, each]) => [name, each.nodes.kind === 'known' ? { ...each, nodes: (0,known/* known */.eO)(nodes) } : each]));
+}
+
+// EXTERNAL MODULE: ./lib/state/lost-hosts/absence.js
+var absence = __webpack_require__(3401);
+// EXTERNAL MODULE: ./lib/state/restart/maintenance-progress.js
+var maintenance_progress = __webpack_require__(24136);
+// EXTERNAL MODULE: ./lib/state/run-kind.js
+var run_kind = __webpack_require__(35855);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
+var select_hosts = __webpack_require__(93041);
+// EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
+var node_restart = __webpack_require__(13989);
+// EXTERNAL MODULE: ./lib/plan/role-change/taints.js
+var taints = __webpack_require__(97106);
+// EXTERNAL MODULE: ./lib/plan/rules/host-blockers.js
+var host_blockers = __webpack_require__(60217);
+// EXTERNAL MODULE: ./lib/plan/prediction/predict-step.js + 1 modules
+var predict_step = __webpack_require__(70688);
+;// CONCATENATED MODULE: ./lib/plan/prediction/agent-restart-shortcut.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+const MAX_ROUNDS_PER_RESTART = 20;
+function simulateAgentRestarts(state, next) {
+    const whole = new state_facts/* Facts */.A(state);
+    const first = whole.host(next[0]?.host ?? '');
+    if (first === undefined || !areRestartSteps(first, next) || !isIndependentAgent(whole, first))
+        return null;
+    const queue = listHostsAwaitingRestart(whole).filter((host) => host.isInService && isIndependentAgent(whole, host));
+    if (queue[0] !== first)
+        return null;
+    const alwaysIncluded = whole.hosts.filter((host) => !isIndependentAgent(whole, host));
+    const restarts = [];
+    let agent = first;
+    let { servers } = state.observed;
+    for (const successor of queue.slice(1)) {
+        const subset = buildSubset(whole, [...alwaysIncluded, agent, successor], servers);
+        const restart = simulateRestart(subset, agent, successor);
+        if (restart === null)
+            break;
+        restarts.push(restart);
+        agent = successor;
+        servers = restart.end.observed.servers;
+    }
+    if (restarts.length === 0)
+        return null;
+    const steps = restarts.flatMap((restart) => restart.steps);
+    const subsets = restarts.map(({ end }) => new state_facts/* Facts */.A(end));
+    const done = [...state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
+    return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
+}
+function simulateRestart(start, agent, successor) {
+    const steps = [];
+    let state = start;
+    for (let round = 0; round < MAX_ROUNDS_PER_RESTART; round++) {
+        const next = (0,next_steps/* nextSteps */.Z)(state).steps;
+        if (!areRestartSteps(agent, next)) {
+            const hasMovedOn = round > 0 && areRestartSteps(successor, next);
+            return hasMovedOn ? { steps, end: state } : null;
+        }
+        for (const step of next)
+            state = (0,predict_step/* predict */.K)(step, state);
+        steps.push(...next);
+    }
+    return null;
+}
+function areRestartSteps({ name }, steps) {
+    const belongsToRestart = (step) => step.action === 'record-maintenance' || !(0,step_properties/* isPrerequisite */.Tk)(step);
+    return steps.length > 0 && steps.every((step) => step.host === name && belongsToRestart(step));
+}
+function listHostsAwaitingRestart(facts) {
+    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
+    if (kind === 'apply')
+        return facts.hosts.filter((host) => host.pendingActivation !== null);
+    const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
+    return kind === 'maintenance' && record !== null ? (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record) : [];
+}
+function isIndependentAgent(facts, host) {
+    if (host.desiredRole !== 'agent' || (0,taints/* isMovedByEdit */.PB)(host))
+        return false;
+    if ((0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === host.name)
+        return false;
+    if ((0,absence/* isDeferred */.uF)(facts, host))
+        return true;
+    if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || (0,node_restart/* awaitsWorkloads */.EX)(facts, host))
+        return false;
+    return (0,end_state/* findUnmetEndState */.JJ)(facts, host) === null && (0,host_blockers/* hostBlocker */.vy)(facts, host) === null;
+}
+
+// EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
+var rewind = __webpack_require__(97860);
+;// CONCATENATED MODULE: ./lib/plan/simulate-run.js
+
+
+
+
+
+
+
+const MAX_STEPS_PER_HOST = 60;
+function planSteps(start) {
+    const steps = [];
+    let state = start;
+    let next = (0,next_steps/* nextSteps */.Z)(state);
+    let heldBack = isAllOrNothing(state) ? { steps: [...steps], end: state } : null;
+    while (next.steps.length > 0) {
+        const simulated = simulateAgentsQuickly(next.steps, state) ?? simulateRound(next.steps, state);
+        for (const { step, voters } of simulated.steps) {
+            steps.push({ ...step, number: steps.length + 1, voters, state: 'to-come' });
+        }
+        if (restoresApi(next))
+            return { steps, refused: next.refused, end: state };
+        if (heldBack?.end === state && isAllOrNothing(simulated.end))
+            heldBack = { steps: [...steps], end: simulated.end };
+        state = simulated.end;
+        throwIfEndless(steps, state);
+        next = (0,next_steps/* nextSteps */.Z)(state);
+    }
+    if (heldBack !== null && next.refused.length > 0)
+        return { ...heldBack, refused: next.refused };
+    return { steps, refused: next.refused, end: state };
+}
+function planRound(state) {
+    const whole = isAllOrNothing(state) ? planSteps(state) : null;
+    return whole?.steps.length === 0 ? (0,host_plan/* stop */.ds)(whole.refused) : (0,next_steps/* nextSteps */.Z)(state);
+}
+function isAllOrNothing(state) {
+    const facts = new state_facts/* Facts */.A(state);
+    return (0,adoption/* isAboutToAdopt */.xP)(facts) || ((0,rewind/* isAboutToRewind */.oR)(facts) && state.observed.done.length === 0);
+}
+function restoresApi({ steps }) {
+    return steps.some((step) => 'restoresApi' in step);
+}
+function throwIfEndless(steps, { desired }) {
+    const limit = MAX_STEPS_PER_HOST * Math.max(1, desired.hosts.length);
+    if (steps.length <= limit)
+        return;
+    const last = steps.slice(-6).map(({ action, host }) => `${action} ${host}`);
+    throw new Error(`The plan for ${desired.cluster.name} does not converge. Its last steps are: ${last.join(', ')}.`);
+}
+function simulateRound(round, start) {
+    let state = start;
+    const steps = round.map((step) => {
+        const { after, voters } = simulateStep(step, state);
+        state = after;
+        return { step, voters };
+    });
+    return { steps, end: state };
+}
+function simulateAgentsQuickly(round, start) {
+    const restarts = simulateAgentRestarts(start, round);
+    if (restarts === null)
+        return null;
+    const voters = compareVoters(start, restarts.end);
+    return { steps: restarts.steps.map((step) => ({ step, voters })), end: restarts.end };
+}
+function simulateStep(step, state) {
+    const after = (0,predict_step/* predict */.K)(step, state);
+    return { after, voters: compareVoters(state, after) };
+}
+function compareVoters(before, after) {
+    const from = findVoters(before);
+    const to = findVoters(after);
+    if (from === null || to === null)
+        return null;
+    return { before: from.names, after: to.names, healthy: to.healthy };
+}
+const byName = new Intl.Collator('en', { numeric: true });
+function findVoters(state) {
+    const { members } = new state_facts/* Facts */.A(state);
+    if (!members.isApiUp)
+        return null;
+    if (members.isSqlite)
+        return { names: members.apiServers.map(({ name }) => name), healthy: 1 };
+    if (state.desired.cluster.bootstrap === null)
+        return null;
+    const hasReliableMemberList = members.untrustedReason === null && members.voters.length > 0;
+    if (!hasReliableMemberList)
+        return null;
+    const names = members.voters.map((member) => members.hostOf(member) ?? member.nodeName ?? member.name);
+    return { names: names.toSorted(byName.compare), healthy: members.healthyVoters.length };
+}
 
 
 /***/ }),
@@ -41845,7 +41838,7 @@ function checkKeepsVersion(command, hosts) {
         command.roles.some((role) => /\bgithub_runner_cluster$/.test(role));
     const names = hosts
         .filter(({ host, runsUnderSystemd }) => runsUnderSystemd && installs(host))
-        .filter(({ host, node }) => (0,k3s_version/* isOlderThan */.UM)(node?.version ?? '', host.k3sVersion?.text ?? ''))
+        .filter((host) => (0,k3s_version/* isOlderThan */.UM)(host.nodeVersion, host.declaredVersion))
         .map(({ name }) => name);
     if (names.length === 0)
         return [];
@@ -41914,10 +41907,8 @@ function checkUpgrade(scope) {
     return [...paths, ...(0,known_issues/* checkKnownIssues */.wm)(scope)];
 }
 function checkPath({ facts }, upgraded) {
-    const { name, host, node } = upgraded;
+    const { name, host, nodeVersion: from, declaredVersion: to } = upgraded;
     const result = (0,check/* createResultBuilder */.Vt)('upgrade-path');
-    const from = node?.version ?? '';
-    const to = host.k3sVersion?.text ?? '';
     if ((0,k3s_version/* parseK3sVersion */.$t)(from) === null)
         return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
     const faults = [...(0,upgrade_faults/* findUpgradeFaults */.VH)(facts, upgraded), ...(0,upgrade_faults/* findPeerFaults */.F9)(facts, upgraded)];
@@ -42027,7 +42018,7 @@ function listDisruptedNodes(facts, plan, changing, servers) {
     const { steps } = plan;
     const nodeChangeIndexes = steps.flatMap((step, index) => (toNodeChange(facts, step) === null ? [] : index));
     const notReady = facts.hosts.filter(({ node }) => node?.ready === false);
-    const startsNewRelease = (step) => 'version' in step && servers.every(({ node }) => (0,k3s_version/* versionsDiffer */.Oi)(node?.version ?? '', step.version ?? ''));
+    const startsNewRelease = (step) => 'version' in step && servers.every((host) => (0,k3s_version/* versionsDiffer */.Oi)(host.nodeVersion, step.version ?? ''));
     const disrupted = changing.filter((host) => host.node !== null && plan.has(host, step_properties/* displacesPods */.n4));
     return disrupted.map((host) => {
         const ownSteps = plan.stepsOf(host);
@@ -44968,10 +44959,10 @@ var former_servers = __webpack_require__(85705);
 var lost_quorum = __webpack_require__(57305);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/sqlite-backup.js
 var sqlite_backup = __webpack_require__(59056);
-// EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
-var blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/notes.js
 var notes = __webpack_require__(67482);
+// EXTERNAL MODULE: ./lib/plan/recovery/unfinished.js + 1 modules
+var recovery_unfinished = __webpack_require__(54257);
 // EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 3 modules
 var rules_blockers = __webpack_require__(86884);
 // EXTERNAL MODULE: ./lib/state/etcd/regaining-quorum.js
@@ -45075,8 +45066,8 @@ function checkAvailability(facts, readings, evidence) {
 function listRecoveryErrors(facts) {
     const [marker] = facts.members.recoveries.pending;
     if (marker !== undefined)
-        return [(0,fault/* errorFromAdvice */.tE)('recovery-pending', [marker.host], (0,blockers/* adviseUnfinishedRecovery */.fe)(facts, marker))];
-    return (0,blockers/* checkRecoveries */.O4)(facts).map(fault/* errorFromNotice */.rn);
+        return [(0,fault/* errorFromAdvice */.tE)('recovery-pending', [marker.host], (0,recovery_unfinished/* adviseUnfinishedRecovery */.fe)(facts, marker))];
+    return (0,recovery_unfinished/* checkRecoveries */.O4)(facts).map(fault/* errorFromNotice */.rn);
 }
 function blockersExplainOutage(facts, { quorum }, blockers) {
     const hasUnsupportedServer = blockers.some(({ code }) => code === 'unsupported-server');
@@ -45318,7 +45309,7 @@ function isCoveredByClusterProblem(facts, { quorum }, host) {
     const awaitsQuorum = quorum !== true && !(isSqlite && (0,etcd_voters/* findSqliteServers */.cs)(facts).includes(host)) && (0,etcd_voters/* mayBeServer */.GC)(host);
     const isPartialServer = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
     const isInDiagnosedOutage = listOutageCauses(facts).length > 0 && host.isUp('server');
-    const isRecoveryUnresolved = recoveries.pending.length > 0 || recoveries.unconfirmedFiles.length > 0;
+    const isRecoveryUnresolved = recoveries.isUnfinished || recoveries.unconfirmedFiles.length > 0;
     return (awaitsQuorum ||
         (0,former_servers/* listsNoServer */.Gz)(facts) ||
         isPartialServer ||
@@ -45592,12 +45583,11 @@ function readNewestSnapshot(servers, evidence) {
     return { state: 'found', host, path, createdAt: new Date(createdAt).toISOString(), ageSeconds };
 }
 function readLastApplied({ members, state }) {
-    const { record, apiServers } = members;
+    const { record, isRecordKnown } = members;
     const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
     if (record !== null)
         return { state: 'found', commit: record.commit, repository: record.repository, relation };
-    const isRead = apiServers.some(({ name }) => state.observed.servers.get(name)?.record.kind === 'known');
-    return { state: isRead ? 'none' : 'unknown' };
+    return { state: isRecordKnown ? 'none' : 'unknown' };
 }
 function readLock(facts, { lock, now }) {
     if (lock.kind === 'unknown')
@@ -45873,7 +45863,7 @@ var unlisted_majority = __webpack_require__(14228);
 
 async function inspectDatabases(facts, datastores, clients) {
     const isOutage = !facts.members.isApiUp;
-    if (!isOutage || facts.members.recoveries.pending.length > 0)
+    if (!isOutage || facts.members.recoveries.isUnfinished)
         return { datastores };
     const marked = new Map(datastores);
     const databases = await (0,reconcile_clients/* hostLimit */.e)(clients).map((0,etcd_voters/* estimateMembership */.B7)(facts).certain, async ({ name, host }) => {
@@ -50001,6 +49991,9 @@ class RecoveryHistory {
             record: file,
         }));
     }
+    get isUnfinished() {
+        return this.pending.length > 0;
+    }
     get isRestoreUnfinished() {
         return this.pending.some(({ id, snapshot }) => id === this.lastReset?.id && snapshot !== null);
     }
@@ -50346,6 +50339,7 @@ class Members {
     all;
     nodes;
     record;
+    isRecordKnown;
     datastore;
     recoveries;
     #hosts;
@@ -50368,6 +50362,7 @@ class Members {
         this.all = firstKnown(responses.map(({ members }) => members)) ?? [];
         this.nodes = firstKnown(responses.map(({ nodes }) => nodes));
         this.record = firstKnown(responses.map(({ record }) => record));
+        this.isRecordKnown = responses.some(({ record }) => record.kind === 'known');
         this.untrustedReason = this.isSqlite || managed === null ? null : this.#checkMemberList(responses);
     }
     #checkMemberList(responses) {
@@ -50409,6 +50404,9 @@ class Members {
     }
     get hasQuorum() {
         return this.voters.length > 0 && this.healthyVoters.length >= quorumOf(this.voters.length);
+    }
+    servesApi(name) {
+        return this.apiServers.some((server) => server.name === name);
     }
     servesForeignCluster(name) {
         return this.foreignClusters.some(({ hosts }) => hosts.includes(name));
@@ -50601,7 +50599,7 @@ function hasForeignCa({ members, hosts }, host) {
     const hasRecordedIdentity = ({ current }) => current?.clusterId != null;
     const isKnownServer = (other) => {
         if (members.isApiUp)
-            return members.apiServers.some(({ name }) => name === other.name);
+            return members.servesApi(other.name);
         if (hasRecordedIdentity(host))
             return false;
         return other.hasEtcdDatastore && other.runningRole !== 'agent' && hasRecordedIdentity(other);
@@ -50614,7 +50612,7 @@ function hasForeignIdentity({ members, hosts }, host) {
     if (recorded === null)
         return false;
     if (members.isApiUp) {
-        return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
+        return recorded !== members.identity && !members.servesApi(host.name);
     }
     const identities = hosts.filter(hasSignOfServer).flatMap(({ current }) => current?.clusterId ?? []);
     const copies = Map.groupBy(identities, (identity) => identity);
@@ -50721,7 +50719,7 @@ function hasUsableFixedUrl(situation) {
     const isEndpoint = declared !== '' && target === undefined;
     if (host.host.serverUrl === null && !isEndpoint)
         return false;
-    const isRecovering = members.recoveries.pending.length > 0;
+    const isRecovering = members.recoveries.isUnfinished;
     if (situation.isNameRejected && (isRecovering || !host.host.joinAddressVariable))
         return false;
     if (target === undefined) {
@@ -50766,7 +50764,7 @@ function isDown(situation, server) {
 }
 function dependsOnJoinUrl({ host, members }) {
     const isAgent = host.desiredRole === 'agent' && !host.isMember;
-    return isAgent && members.nodes !== null && members.recoveries.pending.length === 0 && !host.isInService;
+    return isAgent && members.nodes !== null && !members.recoveries.isUnfinished && !host.isInService;
 }
 function staysDown(server) {
     return !(server.isHealthyVoter || server.isStoppedVoter || server.needsRejoin || server.wasStarted);
@@ -51050,7 +51048,7 @@ class JoinUrls {
         const currentTarget = this.#joinTarget(host);
         const declaredTarget = this.targetOf(declared);
         const isNameRejected = mustJoinAsServer(host) && this.#certificate.has(declared) === false;
-        const isRejectedInRecovery = isNameRejected && this.#members.recoveries.pending.length > 0;
+        const isRejectedInRecovery = isNameRejected && this.#members.recoveries.isUnfinished;
         const choice = chooseJoinUrl({
             hosts: this.#hosts,
             members: this.#members,
@@ -51086,7 +51084,7 @@ class JoinUrls {
         if (isInCertificate === true)
             return false;
         if (mustJoinAsServer(host)) {
-            const isRecovering = this.#members.recoveries.pending.length > 0;
+            const isRecovering = this.#members.recoveries.isUnfinished;
             return (0,addresses/* hasOnlySshAddress */.L)(server.host) || (isRecovering && isInCertificate === false);
         }
         if (!isAssumed)
@@ -51104,7 +51102,7 @@ class JoinUrls {
         });
     }
     listUnverified() {
-        const isRecovering = this.#members.recoveries.pending.length > 0;
+        const isRecovering = this.#members.recoveries.isUnfinished;
         const servers = this.#hosts.filter(({ desiredRole, current }) => desiredRole === 'server' && current !== null);
         const urls = servers.flatMap((host) => [host.current?.joinUrl ?? '', this.#declaredFor(host)]);
         return [...new Set(urls)].filter((url) => {
@@ -51194,8 +51192,7 @@ class Facts {
         return this.members.record !== null;
     }
     get isKnownUnadopted() {
-        const { servers } = this.state.observed;
-        return !this.isAdopted && this.members.apiServers.some(({ name }) => servers.get(name)?.record.kind === 'known');
+        return !this.isAdopted && this.members.isRecordKnown;
     }
 }
 const resolveOnce = (0,memoize/* memoize */.B)(resolveState);
@@ -51359,7 +51356,7 @@ class HostFacts {
         const { isSqlite, identity } = this.#members;
         if (identity === null)
             return this.runningRole !== 'agent';
-        return isSqlite && this.#servesApi;
+        return isSqlite && this.servesApi;
     }
     get hasRecordedDatastore() {
         if (this.current === null || this.isSuperseded)
@@ -51416,10 +51413,10 @@ class HostFacts {
     }
     get isApiReady() {
         const server = this.#state.observed.servers.get(this.name);
-        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(server.ready, false);
+        return server !== undefined && this.servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(server.ready, false);
     }
-    get #servesApi() {
-        return this.#members.apiServers.some(({ name }) => name === this.name);
+    get servesApi() {
+        return this.#members.servesApi(this.name);
     }
     get unknownReadiness() {
         const server = this.#state.observed.servers.get(this.name);
@@ -51575,7 +51572,7 @@ function inferApiPort({ hosts, members, state: { desired, observed } }) {
     const answering = [...(observed.endpoints ?? [])].filter(([, { answers }]) => (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(answers, false));
     if (portsIn(answering.map(([url]) => url)).includes(declared))
         return declared;
-    const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
+    const serving = hosts.filter(({ name }) => members.servesApi(name));
     const servers = serving.length > 0 ? serving : hosts.filter((host) => host.hasServerData);
     const [listening] = servers.flatMap(({ current }) => current?.apiPort ?? []);
     if (listening !== undefined)
@@ -53682,9 +53679,8 @@ function isDriftCheck({ mode }) {
 
 
 function recordState(facts, hasBlocker) {
-    const { apiServers, nodes, record } = facts.members;
-    const isRead = apiServers.some(({ name }) => facts.state.observed.servers.get(name)?.record.kind === 'known');
-    if (nodes === null || !isRead)
+    const { nodes, record, isRecordKnown } = facts.members;
+    if (nodes === null || !isRecordKnown)
         return null;
     const { maintenance, wayBack, haltedUpgrade } = record ?? {};
     return {
@@ -53845,7 +53841,7 @@ function describeFix(facts, host, fixedIn) {
 const serverVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)(({ state, members }) => {
     const servers = state.desired.hosts.filter(({ host, leaving }) => {
         const staysVoter = host.role === 'server' && !leaving && members.stateOf(host) === 'voter';
-        return staysVoter || members.apiServers.some(({ name }) => name === host.name);
+        return staysVoter || members.servesApi(host.name);
     });
     return new Map(servers.map(({ host }) => [host.name, members.nodes?.get(host.nodeName ?? '')?.version ?? '']));
 });
@@ -53884,6 +53880,7 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   CJ: () => (/* binding */ runsHaltedRelease),
 /* harmony export */   Ch: () => (/* binding */ isOperatorsUpgrade),
 /* harmony export */   Do: () => (/* binding */ isLaterPatchDeclared),
+/* harmony export */   FB: () => (/* binding */ isAmong),
 /* harmony export */   FO: () => (/* binding */ targetVersionOf),
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
@@ -54106,7 +54103,7 @@ function isWithin(path, directory) {
 /* harmony export */ });
 /* harmony import */ var _fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88721);
 /* harmony import */ var _fleet_topology_declare_cluster_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(72093);
-/* harmony import */ var _plan_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16580);
+/* harmony import */ var _plan_simulate_run_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19359);
 /* harmony import */ var _preflight_scope_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94080);
 /* harmony import */ var _state_join_urls_api_port_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(18663);
 /* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
@@ -54151,7 +54148,7 @@ function planPromotion(facts, agent) {
     };
     const unreachable = new Map(lost.map((name) => [name, { kind: 'unreachable', message: `${name} is lost.` }]));
     const state = (0,_state_lost_hosts_unusable_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .withUnreachable */ .b)(edited, unreachable);
-    const { steps, refused } = (0,_plan_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .planSteps */ .Dv)(state);
+    const { steps, refused } = (0,_plan_simulate_run_js__WEBPACK_IMPORTED_MODULE_1__/* .planSteps */ .Dv)(state);
     return new _preflight_scope_js__WEBPACK_IMPORTED_MODULE_2__/* .Scope */ .HG(state, { steps, refusals: refused });
 }
 function declarePromotion(facts, agent, lost) {
@@ -54535,8 +54532,8 @@ function isSecretName(name) {
 /* harmony export */   em: () => (/* binding */ sentence),
 /* harmony export */   qi: () => (/* binding */ firstSentence)
 /* harmony export */ });
-function count(number, one, many = `${one}s`) {
-    return `${number} ${number === 1 ? one : many}`;
+function count(number, noun) {
+    return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
 function sentence(text) {
     return /[.?!]$/.test(text) ? text : `${text}.`;

@@ -811,10 +811,10 @@ function escapeProseWithLinks(text, links) {
 function outsideTable(markdown) {
     return markdown.replaceAll('\\|', '|');
 }
-function escapePlainText(text, limit = SENTENCE_LIMIT) {
-    return clip(text, limit)
+function escapePlainText(text) {
+    return clip(text, SENTENCE_LIMIT)
         .split(/\r?\n/)
-        .map((line) => escapeInvisible(line, limit))
+        .map((line) => escapeInvisible(line, SENTENCE_LIMIT))
         .join('\n');
 }
 function escapeForLog(text) {

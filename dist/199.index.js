@@ -1,8 +1,8 @@
-export const id = 910;
-export const ids = [910];
+export const id = 199;
+export const ids = [199];
 export const modules = {
 
-/***/ 44910:
+/***/ 75199:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -1775,7 +1775,7 @@ function grantStep(logins) {
     ];
 }
 
-;// CONCATENATED MODULE: ./lib/init/next-steps/security-steps.js
+;// CONCATENATED MODULE: ./lib/init/next-steps/pin-actions.js
 
 
 

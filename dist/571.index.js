@@ -1,8 +1,8 @@
-export const id = 70;
-export const ids = [70];
+export const id = 571;
+export const ids = [571];
 export const modules = {
 
-/***/ 27070:
+/***/ 19571:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -168,7 +168,7 @@ function withPasswordFile(password, work) {
     }
 }
 
-;// CONCATENATED MODULE: ./lib/export/export-source.js
+;// CONCATENATED MODULE: ./lib/export/draft-export.js
 
 
 
@@ -204,10 +204,81 @@ function rejectEmptyListing({ files }, source, path, previousExport) {
         throw new errors/* UserError */.yo(`${problem} If its hosts are gone, delete ${path} and export again.`);
 }
 
+// EXTERNAL MODULE: ./lib/inventory/commit-reader.js
+var commit_reader = __webpack_require__(55383);
 // EXTERNAL MODULE: ./lib/inventory/dumps.js
 var inventory_dumps = __webpack_require__(21223);
+// EXTERNAL MODULE: ./lib/inventory/paths.js
+var inventory_paths = __webpack_require__(15360);
 // EXTERNAL MODULE: ./lib/inventory/search-rounds.js
 var search_rounds = __webpack_require__(71170);
+;// CONCATENATED MODULE: ./lib/export/find-sources.js
+
+
+
+
+
+
+
+async function findSources(checkout, files, path, password) {
+    const given = path === null ? null : (0,inventory_paths/* inventoryAt */.oW)(files.entries, path);
+    if (path !== null && given === null)
+        throw new errors/* UserError */.yo(`The inventory ${path} does not exist. Correct the path.`);
+    const configured = await findConfiguredInventory(files, given);
+    const source = configured?.source ?? given ?? findExportedSource(files);
+    if (source === undefined)
+        throw new errors/* UserError */.yo('Name the inventory plugin or script, or its directory, with -i.');
+    const shownPath = source.path || '.';
+    const dynamic = await readDynamicSources(files, source, password);
+    if (dynamic.size === 0)
+        throw new errors/* UserError */.yo(`${shownPath} has no inventory plugin or script, so there is nothing to export. Name one with -i.`);
+    const dumps = (await (0,inventory_dumps/* findDumps */.F)(files, source)).map(({ file }) => file);
+    return {
+        files: source.files.filter((file) => (0,inventory_exports/* exportedSource */.jg)(file) === null && !dumps.includes(file)),
+        dynamic,
+        directory: chooseDirectory(checkout, configured?.config ?? findNearestConfig(files, source)),
+        named: configured === undefined ? shownPath : null,
+    };
+}
+async function findConfiguredInventory(files, given) {
+    const matches = [];
+    for (const [config, bytes] of await files.read((0,search_rounds/* configPaths */.hg)(files.entries))) {
+        for (const source of (0,search_rounds/* searchRounds */.me)(files.entries, new Map([[config, bytes]])).configured) {
+            if (given === null || given.files.every((file) => source.files.includes(file)))
+                matches.push({ config, source });
+        }
+    }
+    return matches.length === 1 ? matches[0] : undefined;
+}
+function findExportedSource({ entries }) {
+    const exported = [...entries.keys()]
+        .flatMap((path) => (0,inventory_exports/* exportedSource */.jg)(path) ?? [])
+        .flatMap((path) => (0,inventory_paths/* inventoryAt */.oW)(entries, path) ?? []);
+    return exported.length === 1 ? exported[0] : undefined;
+}
+function findNearestConfig({ entries }, { path }) {
+    return (0,search_rounds/* configPaths */.hg)(entries)
+        .filter((config) => `${path}/`.startsWith(config.replace(/[^/]*$/, '')))
+        .sort((a, b) => b.length - a.length)[0];
+}
+function chooseDirectory(checkout, config) {
+    if (config !== undefined)
+        return (0,external_node_path_.join)(checkout.root, (0,inventory_paths/* folderOf */.yS)(config));
+    return checkout.containsWorkingDirectory ? process.cwd() : checkout.root;
+}
+async function readDynamicSources(files, source, password) {
+    const reader = new commit_reader/* CommitReader */.f(await files.read(source.files), password);
+    const texts = new Map(await (0,inventory_dumps/* readTexts */.Z)(files, source.files));
+    for (const [path, text] of texts) {
+        if (!(0,commit_reader/* isEncrypted */.p)(text))
+            continue;
+        const problem = reader.read(path, () => texts.set(path, reader.decryptedFile(path, text)));
+        if (problem !== null)
+            throw new errors/* UserError */.yo(problem.message);
+    }
+    return new Map([...texts].filter(([, text]) => (0,inventory_exports/* isDynamic */.Q)(text)));
+}
+
 // EXTERNAL MODULE: ./lib/report/block.js
 var block = __webpack_require__(67015);
 // EXTERNAL MODULE: ./lib/text/lists.js
@@ -274,12 +345,8 @@ var candidates = __webpack_require__(22216);
 var clusters = __webpack_require__(69742);
 // EXTERNAL MODULE: ./lib/fleet/variables.js
 var variables = __webpack_require__(89441);
-// EXTERNAL MODULE: ./lib/inventory/commit-reader.js
-var commit_reader = __webpack_require__(55383);
 // EXTERNAL MODULE: ./lib/inventory/inventory.js + 2 modules
 var inventory = __webpack_require__(25532);
-// EXTERNAL MODULE: ./lib/inventory/paths.js
-var inventory_paths = __webpack_require__(15360);
 // EXTERNAL MODULE: ./lib/inventory/variables-files.js
 var variables_files = __webpack_require__(59531);
 // EXTERNAL MODULE: ./lib/move/role-variables.js
@@ -329,73 +396,6 @@ async function readInventory(files, sources, inputs) {
     const paths = (0,variables_files/* filesToRead */.lG)(files.entries, [{ path: '', files: own }], playbookDir);
     const reader = new commit_reader/* CommitReader */.f(await files.read(paths), inputs.vaultPassword, paths, inputs.sops);
     return new inventory/* Inventory */.r(own, reader, playbookDir, [...files.entries.keys()]);
-}
-
-;// CONCATENATED MODULE: ./lib/export/sources.js
-
-
-
-
-
-
-
-async function findSources(checkout, files, path, password) {
-    const given = path === null ? null : (0,inventory_paths/* inventoryAt */.oW)(files.entries, path);
-    if (path !== null && given === null)
-        throw new errors/* UserError */.yo(`The inventory ${path} does not exist. Correct the path.`);
-    const configured = await findConfiguredInventory(files, given);
-    const source = configured?.source ?? given ?? findExportedSource(files);
-    if (source === undefined)
-        throw new errors/* UserError */.yo('Name the inventory plugin or script, or its directory, with -i.');
-    const shownPath = source.path || '.';
-    const dynamic = await readDynamicSources(files, source, password);
-    if (dynamic.size === 0)
-        throw new errors/* UserError */.yo(`${shownPath} has no inventory plugin or script, so there is nothing to export. Name one with -i.`);
-    const dumps = (await (0,inventory_dumps/* findDumps */.F)(files, source)).map(({ file }) => file);
-    return {
-        files: source.files.filter((file) => (0,inventory_exports/* exportedSource */.jg)(file) === null && !dumps.includes(file)),
-        dynamic,
-        directory: chooseDirectory(checkout, configured?.config ?? findNearestConfig(files, source)),
-        named: configured === undefined ? shownPath : null,
-    };
-}
-async function findConfiguredInventory(files, given) {
-    const matches = [];
-    for (const [config, bytes] of await files.read((0,search_rounds/* configPaths */.hg)(files.entries))) {
-        for (const source of (0,search_rounds/* searchRounds */.me)(files.entries, new Map([[config, bytes]])).configured) {
-            if (given === null || given.files.every((file) => source.files.includes(file)))
-                matches.push({ config, source });
-        }
-    }
-    return matches.length === 1 ? matches[0] : undefined;
-}
-function findExportedSource({ entries }) {
-    const exported = [...entries.keys()]
-        .flatMap((path) => (0,inventory_exports/* exportedSource */.jg)(path) ?? [])
-        .flatMap((path) => (0,inventory_paths/* inventoryAt */.oW)(entries, path) ?? []);
-    return exported.length === 1 ? exported[0] : undefined;
-}
-function findNearestConfig({ entries }, { path }) {
-    return (0,search_rounds/* configPaths */.hg)(entries)
-        .filter((config) => `${path}/`.startsWith(config.replace(/[^/]*$/, '')))
-        .sort((a, b) => b.length - a.length)[0];
-}
-function chooseDirectory(checkout, config) {
-    if (config !== undefined)
-        return (0,external_node_path_.join)(checkout.root, (0,inventory_paths/* folderOf */.yS)(config));
-    return checkout.containsWorkingDirectory ? process.cwd() : checkout.root;
-}
-async function readDynamicSources(files, source, password) {
-    const reader = new commit_reader/* CommitReader */.f(await files.read(source.files), password);
-    const texts = new Map(await (0,inventory_dumps/* readTexts */.Z)(files, source.files));
-    for (const [path, text] of texts) {
-        if (!(0,commit_reader/* isEncrypted */.p)(text))
-            continue;
-        const problem = reader.read(path, () => texts.set(path, reader.decryptedFile(path, text)));
-        if (problem !== null)
-            throw new errors/* UserError */.yo(problem.message);
-    }
-    return new Map([...texts].filter(([, text]) => (0,inventory_exports/* isDynamic */.Q)(text)));
 }
 
 ;// CONCATENATED MODULE: ./lib/export/export.js

@@ -21,7 +21,7 @@ import type { Project } from './project.js';
 import { isEntryOf } from './text/entries.js';
 import type { Format } from './text/format.js';
 import { splitRange } from './text/host-ranges.js';
-import { INI } from './text/ini.js';
+import { INI } from './text/ini-variables.js';
 import { withFinalNewline } from './text/lines.js';
 import { YAML } from './text/yaml.js';
 import { findHostVarsFile } from './variables-files.js';

@@ -10,7 +10,7 @@ import { locate } from '../git/location.js';
 import type { Repository } from '../git/repository.js';
 import { maskSecret } from '../github/logger.js';
 import type { CommitFiles } from '../inventory/paths.js';
-import { createSops } from '../loading/secrets/sops.js';
+import { createSops } from '../loading/secrets/decrypt-sops.js';
 import { UserError } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import type { Settings } from '../settings/settings.js';

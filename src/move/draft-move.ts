@@ -3,11 +3,11 @@
 
 import { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
+import { type Relocation, relocate } from './edit-groups.js';
 import { handOverFlags, keepSurvivorFirst, repointEndpoint } from './first-server.js';
 import { planRelocations } from './group-changes.js';
 import { keepSettings } from './keep-settings.js';
 import { editLostHosts } from './lost-hosts.js';
-import { type Relocation, relocate } from './relocate.js';
 import type { Move } from './request.js';
 import { setRoleVariables } from './role-variables.js';
 import { requireDecrypted, requireJoinAddress } from './unread-files.js';

@@ -13,7 +13,7 @@ import { type Inventory, isOwn } from '../inventory/inventory.js';
 import type { Value } from '../inventory/value.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { clusterOf } from '../inventory-editor/project.js';
-import { relocate } from './relocate.js';
+import { relocate } from './edit-groups.js';
 import { hostIn, type Move } from './request.js';
 import { listedIn } from './role-groups.js';
 import { readerOf } from './role-variables.js';

@@ -9,7 +9,7 @@
 
 import { marksFirst, meansFirstServer, parseRoleGroupName } from '../fleet/discovery/group-names.js';
 import type { Inventory } from '../inventory/inventory.js';
-import type { Place, Relocation } from './relocate.js';
+import type { Place, Relocation } from './edit-groups.js';
 import type { Move } from './request.js';
 import { findAgentGroups, findServerGroups, generalRoleOf, listedIn, pinnedGroups } from './role-groups.js';
 

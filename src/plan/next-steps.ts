@@ -6,7 +6,7 @@ import { Facts, type SafetyRules } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isNodeOperation, type Run, runOf } from '../state/run-kind.js';
 import { planApply, planDrift, planRejoin, planRollback } from './apply/apply-and-rejoin.js';
-import { planStopManaging } from './apply/stop-managing.js';
+import { planStopManaging } from './apply/turn-off.js';
 import { planDrain } from './drain.js';
 import { restoreQuorum } from './etcd/restore-quorum.js';
 import { type NextSteps, stop } from './host-plan.js';

@@ -559,7 +559,7 @@ const SETUP_AND_REVIEW: readonly Mutation[] = [
   },
   {
     name: 'turning off: a refusal holds back only its own host',
-    file: 'src/plan/apply/stop-managing.ts',
+    file: 'src/plan/apply/turn-off.ts',
     from: 'refused.length > 0 ? stop(refused) : runSteps(hostPlans.flatMap(({ steps }) => steps))',
     to: '{ steps: hostPlans.flatMap(({ steps }) => steps), refused }',
     test: { file: 'test/commands/refused-runs.long.test.ts', name: 'a sleeping agent, turning off' },

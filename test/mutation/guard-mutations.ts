@@ -236,7 +236,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
   {
     row: 12,
     name: 'a cluster that was never managed is written to',
-    file: 'src/plan/apply/stop-managing.ts',
+    file: 'src/plan/apply/turn-off.ts',
     from: '!wasManaged(facts) ||',
     to: '',
     test: { file: 'test/plan/rules/collection.test.ts', name: 'only from a cluster that fleet-role has managed' },

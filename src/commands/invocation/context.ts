@@ -4,7 +4,7 @@ import { findMergeEffect } from '../../github/merge-effect.js';
 import { repositoryUrl } from '../../github/urls.js';
 import { readWorkflowAccess } from '../../github/workflow-access.js';
 import { type Fleets, readFleets } from '../../loading/read-fleets.js';
-import { createSops } from '../../loading/secrets/sops.js';
+import { createSops } from '../../loading/secrets/decrypt-sops.js';
 import { selectCommits } from '../../loading/select-commits.js';
 import { markAsOnlyPlanning } from '../../messages/workflow-form.js';
 import { COMMANDS, changesHosts } from '../../operations/command-properties.js';

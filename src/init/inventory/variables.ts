@@ -21,7 +21,7 @@ import type { FileEdit } from '../../inventory-editor/checkout.js';
 import { Draft } from '../../inventory-editor/draft.js';
 import { findGroupVarsSharing, groupVarsOf, setForAll } from '../../inventory-editor/group-all.js';
 import { type Project, topologyOf, withoutGroupOptions } from '../../inventory-editor/project.js';
-import { INI } from '../../inventory-editor/text/ini.js';
+import { INI } from '../../inventory-editor/text/ini-variables.js';
 import { toYaml } from '../../inventory-editor/text/yaml-values.js';
 import { UserError } from '../../messages/errors.js';
 import { ENDPOINT } from './api-endpoint.js';

@@ -13,7 +13,7 @@ import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { runOf } from '../../state/run-kind.js';
 import { listOf, namesOf } from '../../text/lists.js';
-import { keptFileNotes } from '../apply/stop-managing.js';
+import { keptFileNotes } from '../apply/turn-off.js';
 import { recoveryNotes, supersededNotes } from '../recovery/notes.js';
 import { joinUrlNotes } from './join-urls.js';
 

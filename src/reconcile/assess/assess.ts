@@ -24,8 +24,8 @@ import type { Clients } from '../clients.js';
 import { withJoinUrlProbes } from '../join-urls/endpoints.js';
 import { findWithdrawal } from '../lost-hosts/reverted-edit.js';
 import { observe, readLastApplied } from '../observe/observe-cluster.js';
-import { type Ancestry, findAncestry } from './ancestry.js';
 import { applyRecordedHistory, type HistoryOptions } from './base-commit.js';
+import { type Ancestry, findAncestry } from './read-git-history.js';
 import { findReviewedChanges, type ReviewRequirement } from './review.js';
 import { findSupersession } from './supersession.js';
 

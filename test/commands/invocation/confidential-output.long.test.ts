@@ -12,7 +12,7 @@ import * as hostsModule from '../../../src/hosts/hosts.js';
 import { redactSecrets } from '../../../src/hosts/remote/redact-secrets.js';
 import { loginFailure } from '../../../src/hosts/ssh/failures.js';
 import { Inventory } from '../../../src/inventory/inventory.js';
-import * as sopsModule from '../../../src/loading/secrets/sops.js';
+import * as sopsModule from '../../../src/loading/secrets/decrypt-sops.js';
 import { shellWords } from '../../../src/operations/remedy.js';
 import { buildDocument } from '../../../src/report/document.js';
 import { buildAnnotations } from '../../../src/report/formats/annotations.js';

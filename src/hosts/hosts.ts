@@ -31,7 +31,7 @@ import { asFailure, asUnknown, onHostError } from './remote/command.js';
 import type { ConnectedHost, HostStep, PrepareStep, Runtime, StartRequest } from './runtime.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
-import { openReleases, type Releases } from './upgrade/releases.js';
+import { openReleases, type Releases } from './upgrade/verified-releases.js';
 
 /** Operations on hosts. Connections open on first use. Remote failures are returned, never thrown. */
 export interface Hosts {

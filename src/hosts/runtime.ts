@@ -11,7 +11,7 @@ import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/
 import type { Inspections } from './inspections.js';
 import type { DatastoreQuery } from './recovery/datastore.js';
 import type { Connection } from './ssh/connection.js';
-import type { Releases } from './upgrade/releases.js';
+import type { Releases } from './upgrade/verified-releases.js';
 
 export type HostStep = Step & HostAction;
 export type PrepareStep = Extract<Step, { readonly action: 'prepare-service' }>;

@@ -4,7 +4,7 @@ import { runUrl } from '../../github/urls.js';
 import { createHosts, type Hosts } from '../../hosts/hosts.js';
 import { createConnector } from '../../hosts/ssh/connection.js';
 import { readPrivateKeys } from '../../hosts/ssh/private-key.js';
-import { openReleases } from '../../hosts/upgrade/releases.js';
+import { openReleases } from '../../hosts/upgrade/verified-releases.js';
 import { UserError } from '../../messages/errors.js';
 import { commandFor, optionNamed } from '../../messages/option-names.js';
 import { COMMANDS, changesHosts } from '../../operations/command-properties.js';

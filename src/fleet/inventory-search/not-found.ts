@@ -6,7 +6,7 @@ import type { Problem } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { likelyCollectionGroups } from '../discovery/collection-groups.js';
 import { parseRoleGroupName } from '../discovery/group-names.js';
-import { isOneTypo } from '../topology/variable-typos.js';
+import { isOneTypo } from '../topology/intended-variable.js';
 import type { Candidate } from './candidates.js';
 
 /** Why no inventory could be selected. */

@@ -4,8 +4,8 @@ import { parseRoleGroupName } from '../discovery/group-names.js';
 import { isMalformedIp } from '../join-urls.js';
 import { isFreeForm, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
+import { intendedVariable, isOneTypo } from './intended-variable.js';
 import { mergeByLocation } from './validate.js';
-import { intendedVariable, isOneTypo } from './variable-typos.js';
 
 // Mistakes that Ansible accepts, and that would produce a plausible but wrong plan.
 

@@ -16,7 +16,7 @@ import { fieldIn } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
 import type { StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
-import { parseArchitecture } from '../upgrade/releases.js';
+import { parseArchitecture } from '../upgrade/verified-releases.js';
 
 /** The k3s binary that a unit starts. */
 export interface Installation {

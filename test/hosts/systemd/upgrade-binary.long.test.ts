@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createConnector } from '../../../src/hosts/ssh/connection.js';
 import { inspectBinary, installBinary } from '../../../src/hosts/systemd/upgrade-binary.js';
-import { openReleases } from '../../../src/hosts/upgrade/releases.js';
+import { openReleases } from '../../../src/hosts/upgrade/verified-releases.js';
 import { Mirror } from '../../helpers/mirror.js';
 import { isLinux } from '../../helpers/platform.js';
 import { temporaryFolder } from '../../helpers/temporary.js';

@@ -14,7 +14,7 @@ k3s_cluster:
     ansible_port: 22
     ansible_user: fleet
     k3s_version: v1.33.4+k3s1
-    # explain shows that the token is set, but never its value.
+    # fleet-role never prints the token.
     token: "{{ lookup('env', 'K3S_TOKEN') }}"
     # k3s-ansible defaults to the first server. Set a load balancer's address to make nodes join through it.
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"

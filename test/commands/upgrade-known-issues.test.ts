@@ -22,7 +22,8 @@ async function hostWith(args: readonly string[], from: string, to: string, decla
   const cluster = new FakeCluster(1);
   cluster.node('mini', { annotations: { 'k3s.io/node-args': JSON.stringify(args) } });
   const node = (await cluster.api().observe(N1)).nodes.value.get('mini');
-  return { name: 'mini', node: { ...node, version: from }, host: { ...declared, k3sVersion: { text: to } } };
+  const host = { ...declared, k3sVersion: { text: to } };
+  return { name: 'mini', node: { ...node, version: from }, host, nodeVersion: from, declaredVersion: to };
 }
 
 test.each([

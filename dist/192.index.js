@@ -318,7 +318,7 @@ async function runCommand(options, given, usesShortOption, logger) {
             return runExport(options, context, logger);
         }
         case 'move': {
-            const { runMove } = await Promise.all(/* import() */[__webpack_require__.e(283), __webpack_require__.e(697), __webpack_require__.e(898)]).then(__webpack_require__.bind(__webpack_require__, 71898));
+            const { runMove } = await Promise.all(/* import() */[__webpack_require__.e(283), __webpack_require__.e(697), __webpack_require__.e(76)]).then(__webpack_require__.bind(__webpack_require__, 20076));
             return runMove(options, { ...context, terminal }, given, logger);
         }
         default:

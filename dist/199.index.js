@@ -908,8 +908,8 @@ var collection_override = __webpack_require__(83115);
 var collection_settings = __webpack_require__(46618);
 // EXTERNAL MODULE: ./lib/inventory/dumps.js
 var dumps = __webpack_require__(21223);
-// EXTERNAL MODULE: ./lib/inventory-editor/text/ini.js
-var ini = __webpack_require__(13954);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/ini-variables.js
+var ini_variables = __webpack_require__(16518);
 // EXTERNAL MODULE: ./lib/inventory-editor/text/yaml-values.js
 var yaml_values = __webpack_require__(95144);
 ;// CONCATENATED MODULE: ./lib/init/inventory/variables.js
@@ -985,7 +985,7 @@ function renderInitVariables(project) {
     return [...variables].flatMap(({ name, written }) => [
         '---',
         ...(0,yaml_values/* toYaml */.fE)({ all: { vars: { [name]: written } } }),
-        ini/* INI */.z.assign('', { group: 'all' }, name, written) ?? '',
+        ini_variables/* INI */.z.assign('', { group: 'all' }, name, written) ?? '',
         `${name}=${written}`,
     ]);
 }

@@ -891,7 +891,7 @@ function plainSecretWarnings(checkout, paths) {
 /* harmony import */ var _commands_invocation_io_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(65749);
 /* harmony import */ var _git_location_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9185);
 /* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16067);
-/* harmony import */ var _loading_secrets_sops_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(36591);
+/* harmony import */ var _loading_secrets_decrypt_sops_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48647);
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(14853);
 /* harmony import */ var _checkout_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(37964);
 /* harmony import */ var _project_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(45697);
@@ -911,7 +911,7 @@ async function withWorkspace(command, settings, operator, logger, work) {
     return (0,_commands_invocation_dispatch_js__WEBPACK_IMPORTED_MODULE_2__/* .withRepository */ .B)(settings, io, (repository) => work({ settings, io, checkout, repository }));
 }
 function inventoryInputs({ settings, io }) {
-    return { ...settings, sops: (0,_loading_secrets_sops_js__WEBPACK_IMPORTED_MODULE_5__/* .createSops */ .s)({ env: io.env, temp: io.temp, isTrusted: true }) };
+    return { ...settings, sops: (0,_loading_secrets_decrypt_sops_js__WEBPACK_IMPORTED_MODULE_5__/* .createSops */ .s)({ env: io.env, temp: io.temp, isTrusted: true }) };
 }
 async function readWorkspaceProject(workspace) {
     const { checkout, repository, io } = workspace;

@@ -103,8 +103,8 @@ var ignored_files = __webpack_require__(86986);
 var entries = __webpack_require__(53204);
 // EXTERNAL MODULE: ./lib/inventory-editor/text/host-ranges.js
 var host_ranges = __webpack_require__(47995);
-// EXTERNAL MODULE: ./lib/inventory-editor/text/ini.js
-var ini = __webpack_require__(13954);
+// EXTERNAL MODULE: ./lib/inventory-editor/text/ini-variables.js
+var ini_variables = __webpack_require__(16518);
 // EXTERNAL MODULE: ./lib/inventory-editor/text/lines.js
 var text_lines = __webpack_require__(22447);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
@@ -352,7 +352,7 @@ class Draft {
             return false;
         const before = earlierEdit === undefined ? checkout.read(path) : earlierEdit.before;
         const text = earlierEdit?.after ?? before ?? NEW_FILE;
-        const format = source.files.includes(path) && !(0,inventory_files/* isYamlInventory */.uF)(path, text) ? ini/* INI */.z : YAML;
+        const format = source.files.includes(path) && !(0,inventory_files/* isYamlInventory */.uF)(path, text) ? ini_variables/* INI */.z : YAML;
         if (!format.isEditable(text))
             return false;
         const after = change((0,text_lines/* withFinalNewline */.xc)(text), format);
@@ -600,7 +600,7 @@ function compressToRange(pattern, names) {
 
 /***/ }),
 
-/***/ 13954:
+/***/ 16518:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {

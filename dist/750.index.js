@@ -580,7 +580,7 @@ function withoutUuid(holder) {
 
 /***/ }),
 
-/***/ 9449:
+/***/ 18207:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -8657,7 +8657,7 @@ async function newRoleToken(machine, step, peer) {
 var variables = __webpack_require__(89441);
 // EXTERNAL MODULE: ./lib/fleet/topology/connection.js
 var connection = __webpack_require__(16010);
-;// CONCATENATED MODULE: ./lib/hosts/upgrade/releases.js
+;// CONCATENATED MODULE: ./lib/hosts/upgrade/verified-releases.js
 
 
 
@@ -9106,7 +9106,7 @@ var private_key = __webpack_require__(59271);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
-var assess = __webpack_require__(15409);
+var assess = __webpack_require__(9726);
 // EXTERNAL MODULE: ./lib/reconcile/lost-hosts/replacements.js
 var replacements = __webpack_require__(79796);
 // EXTERNAL MODULE: ./lib/state/desired.js
@@ -10135,8 +10135,8 @@ function listEditedFiles(base, head) {
     return (0,fleet_reader/* changedFiles */.Y)(relevant, base.files, head.files);
 }
 
-// EXTERNAL MODULE: ./lib/loading/secrets/sops.js
-var secrets_sops = __webpack_require__(36591);
+// EXTERNAL MODULE: ./lib/loading/secrets/decrypt-sops.js
+var decrypt_sops = __webpack_require__(48647);
 ;// CONCATENATED MODULE: ./lib/loading/select-commits.js
 
 
@@ -10228,7 +10228,7 @@ var invocation_io = __webpack_require__(65749);
 
 
 async function createContext(settings, event, io, repository) {
-    const sops = (0,secrets_sops/* createSops */.s)({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
+    const sops = (0,decrypt_sops/* createSops */.s)({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
     const isOnFleetBranch = event.checkCommit !== null && event.isOwnRepository && (0,command_properties/* changesHosts */.HL)(event.mode);
     const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
     const commits = await selectCommits(repository, event, { ...settings, branch });
@@ -10435,13 +10435,13 @@ async function findRiskOfRecording(context) {
 }
 
 // EXTERNAL MODULE: ./lib/commands/execution/clients.js + 122 modules
-var clients = __webpack_require__(9449);
+var clients = __webpack_require__(18207);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var operations_remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan_plan = __webpack_require__(41729);
 // EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
-var assess = __webpack_require__(15409);
+var assess = __webpack_require__(9726);
 // EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
 var operations_advice = __webpack_require__(62719);
 // EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
@@ -15276,7 +15276,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9449);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18207);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86146);
 
 
@@ -22633,7 +22633,7 @@ function describeErasableSettings(file, inventory, nodes) {
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
 /* harmony import */ var _discovery_collection_groups_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60438);
 /* harmony import */ var _discovery_group_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35143);
-/* harmony import */ var _topology_variable_typos_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37716);
+/* harmony import */ var _topology_intended_variable_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98822);
 
 
 
@@ -22666,10 +22666,10 @@ function noClusterProblem(path, candidate) {
     const names = ['all', ...named.map(({ name }) => name)];
     const withCount = (name) => `${name} (${candidate?.inventory.groups.namesOf(name).length ?? 0})`;
     const shown = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .listNames */ .Zv)(names, MAX_LISTED_GROUPS, withCount);
-    const isTypo = (name) => (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleGroupName */ .UL)(name) === null && SERVER_GROUP_NAMES.some((word) => (0,_topology_variable_typos_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(name, word));
+    const isTypo = (name) => (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleGroupName */ .UL)(name) === null && SERVER_GROUP_NAMES.some((word) => (0,_topology_intended_variable_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(name, word));
     const typo = named.find(({ name }) => isTypo(name));
     if (typo !== undefined) {
-        const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => (0,_topology_variable_typos_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(typo.name, word))} instead of ${typo.name}?`;
+        const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => (0,_topology_intended_variable_js__WEBPACK_IMPORTED_MODULE_4__/* .isOneTypo */ .j)(typo.name, word))} instead of ${typo.name}?`;
         return { code: 'no-cluster', message, namesFile: true, file: path };
     }
     const sites = candidate === null ? [] : (0,_discovery_collection_groups_js__WEBPACK_IMPORTED_MODULE_2__/* .likelyCollectionGroups */ .Jy)(candidate.inventory);
@@ -24210,10 +24210,10 @@ function listExclusiveResources(host) {
     ];
 }
 
+// EXTERNAL MODULE: ./lib/fleet/topology/intended-variable.js
+var intended_variable = __webpack_require__(98822);
 // EXTERNAL MODULE: ./lib/fleet/topology/validate.js
 var validate = __webpack_require__(59384);
-// EXTERNAL MODULE: ./lib/fleet/topology/variable-typos.js
-var variable_typos = __webpack_require__(37716);
 ;// CONCATENATED MODULE: ./lib/fleet/topology/typos.js
 
 
@@ -24235,7 +24235,7 @@ function typoWarnings(inventory, hosts, hasExplicitGroups) {
 function misspeltVariables(inventory, hosts) {
     const names = new Set(hosts.flatMap(({ name }) => inventory.namesOf(name)));
     return [...names].flatMap((written) => {
-        const intended = (0,variable_typos/* intendedVariable */.I)(written);
+        const intended = (0,intended_variable/* intendedVariable */.I)(written);
         if (intended === null)
             return [];
         const message = `${written} has no effect. Did you mean ${intended}? Correct the name or remove the line.`;
@@ -24266,7 +24266,7 @@ function misspeltGroups({ groups }) {
     const lettersOf = (word) => [...word].sort().join('');
     return groups.named.flatMap(({ name, location }) => {
         const [, prefix = '', written = ''] = /^((?:k3s|k8s|kube)[_-])?(.*)$/.exec(name) ?? [];
-        const word = ROLE_WORDS.find((each) => (0,variable_typos/* isOneTypo */.j)(written, each) && (!each.startsWith('node') || lettersOf(each) === lettersOf(written)));
+        const word = ROLE_WORDS.find((each) => (0,intended_variable/* isOneTypo */.j)(written, each) && (!each.startsWith('node') || lettersOf(each) === lettersOf(written)));
         if (word === undefined || (0,group_names/* parseRoleGroupName */.UL)(name) !== null)
             return [];
         const message = `The group ${name} assigns no role, and your playbook may skip its hosts. Did you mean ${prefix}${word}?`;
@@ -25050,6 +25050,68 @@ function mergeLists(lists) {
 
 /***/ }),
 
+/***/ 98822:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   I: () => (/* binding */ intendedVariable),
+/* harmony export */   j: () => (/* binding */ isOneTypo)
+/* harmony export */ });
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
+
+const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
+const ABBREVIATIONS = {
+    role: 'node_role',
+    controller: 'role_controller',
+    eligible: 'voter_eligible',
+    pinned: 'voter_pinned',
+};
+function intendedVariable(name) {
+    if ((0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(name))
+        return null;
+    const lowerCase = name.toLowerCase();
+    if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && (0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(lowerCase))
+        return lowerCase;
+    return completeMissingWord(name) ?? correctOneTypo(name);
+}
+function completeMissingWord(name) {
+    if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name))
+        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + name;
+    if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name))
+        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez;
+    if (!name.startsWith('github_runner_'))
+        return null;
+    const written = name.replace(/^github_runner_(?:cluster_)?/, '');
+    const short = ABBREVIATIONS[written] ?? written;
+    return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .COLLECTION_VARIABLES */ .VP.includes(short) ? _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + short : null;
+}
+function correctOneTypo(name) {
+    const firstWord = (text) => text.slice(0, text.indexOf('_'));
+    const isIntended = (known) => {
+        if (!PREFIXED.test(known) && firstWord(known) !== firstWord(name))
+            return false;
+        if (name === `${known}s` && !name.startsWith('github_runner_'))
+            return false;
+        return isOneTypo(name, known);
+    };
+    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .CURRENT_VARIABLES */ .UZ].find(isIntended) ?? null;
+}
+function isOneTypo(written, intended) {
+    let start = 0;
+    while (start < written.length && written[start] === intended[start])
+        start++;
+    let end = 0;
+    const limit = Math.min(written.length, intended.length) - start;
+    while (end < limit && written.at(-1 - end) === intended.at(-1 - end))
+        end++;
+    const left = written.slice(start, written.length - end);
+    const right = intended.slice(start, intended.length - end);
+    return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
+}
+
+
+/***/ }),
+
 /***/ 92151:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -25263,68 +25325,6 @@ function isDnsName(text) {
 }
 function problemAtVariable(host, code, short, message, hosts = [host.name]) {
     return { code, message, ...host.read.reader.location(_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3 + short), hosts };
-}
-
-
-/***/ }),
-
-/***/ 37716:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: () => (/* binding */ intendedVariable),
-/* harmony export */   j: () => (/* binding */ isOneTypo)
-/* harmony export */ });
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
-
-const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
-const ABBREVIATIONS = {
-    role: 'node_role',
-    controller: 'role_controller',
-    eligible: 'voter_eligible',
-    pinned: 'voter_pinned',
-};
-function intendedVariable(name) {
-    if ((0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(name))
-        return null;
-    const lowerCase = name.toLowerCase();
-    if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && (0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(lowerCase))
-        return lowerCase;
-    return completeMissingWord(name) ?? correctOneTypo(name);
-}
-function completeMissingWord(name) {
-    if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name))
-        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + name;
-    if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name))
-        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez;
-    if (!name.startsWith('github_runner_'))
-        return null;
-    const written = name.replace(/^github_runner_(?:cluster_)?/, '');
-    const short = ABBREVIATIONS[written] ?? written;
-    return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .COLLECTION_VARIABLES */ .VP.includes(short) ? _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + short : null;
-}
-function correctOneTypo(name) {
-    const firstWord = (text) => text.slice(0, text.indexOf('_'));
-    const isIntended = (known) => {
-        if (!PREFIXED.test(known) && firstWord(known) !== firstWord(name))
-            return false;
-        if (name === `${known}s` && !name.startsWith('github_runner_'))
-            return false;
-        return isOneTypo(name, known);
-    };
-    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .CURRENT_VARIABLES */ .UZ].find(isIntended) ?? null;
-}
-function isOneTypo(written, intended) {
-    let start = 0;
-    while (start < written.length && written[start] === intended[start])
-        start++;
-    let end = 0;
-    const limit = Math.min(written.length, intended.length) - start;
-    while (end < limit && written.at(-1 - end) === intended.at(-1 - end))
-        end++;
-    const left = written.slice(start, written.length - end);
-    const right = intended.slice(start, intended.length - end);
-    return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
 }
 
 
@@ -30989,7 +30989,7 @@ function listTokenLikeSecrets({ secrets }) {
 
 /***/ }),
 
-/***/ 36591:
+/***/ 48647:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -32309,7 +32309,7 @@ function workAfterSuccess(facts, baseCommit) {
 
 /***/ }),
 
-/***/ 7671:
+/***/ 16941:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -34658,8 +34658,8 @@ function planAllFileUpdates(facts, hosts, targeted) {
     return hosts.filter((host) => needed.includes(host)).flatMap((host) => (0,file_updates/* planFileUpdates */.Y)(facts, host));
 }
 
-// EXTERNAL MODULE: ./lib/plan/apply/stop-managing.js
-var stop_managing = __webpack_require__(7671);
+// EXTERNAL MODULE: ./lib/plan/apply/turn-off.js
+var turn_off = __webpack_require__(16941);
 // EXTERNAL MODULE: ./lib/state/restart/maintenance-progress.js
 var maintenance_progress = __webpack_require__(24136);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/rollouts.js
@@ -35318,7 +35318,7 @@ function planRun(facts, hosts, run) {
         case 'drift':
             return planDrift(facts, hosts);
         case 'disable':
-            return (0,stop_managing/* planStopManaging */.e)(facts, hosts);
+            return (0,turn_off/* planStopManaging */.e)(facts, hosts);
     }
 }
 function planBlockedByRecovery(facts, run, refused) {
@@ -35657,8 +35657,8 @@ var state_facts = __webpack_require__(51077);
 var run_kind = __webpack_require__(35855);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
-// EXTERNAL MODULE: ./lib/plan/apply/stop-managing.js
-var stop_managing = __webpack_require__(7671);
+// EXTERNAL MODULE: ./lib/plan/apply/turn-off.js
+var turn_off = __webpack_require__(16941);
 // EXTERNAL MODULE: ./lib/plan/recovery/notes.js
 var recovery_notes = __webpack_require__(67482);
 // EXTERNAL MODULE: ./lib/plan/notes/join-urls.js
@@ -35699,7 +35699,7 @@ function collectStateNotes(state, atEnd) {
         ...unreachedRemovalNotes(state, hosts),
         ...hostOrMissingClusterNotes(facts, hosts, atEnd),
         ...buildClusterConditionNotes(facts),
-        ...(0,stop_managing/* keptFileNotes */.U)(facts, hosts),
+        ...(0,turn_off/* keptFileNotes */.U)(facts, hosts),
         ...keptJoinUrlFileNotes(state, hosts),
         ...keyRotationNotes(state, hosts),
         ...ownPodNotes(facts),
@@ -42287,7 +42287,7 @@ function adviseCatchingUp(facts, agent, version) {
 
 /***/ }),
 
-/***/ 15409:
+/***/ 9726:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -42363,9 +42363,11 @@ function isStillLost(name, cluster, newer) {
 
 // EXTERNAL MODULE: ./lib/reconcile/observe/observe-cluster.js + 4 modules
 var observe_cluster = __webpack_require__(22824);
+// EXTERNAL MODULE: ./lib/reconcile/assess/base-commit.js
+var base_commit = __webpack_require__(32894);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/stale-commit.js
 var stale_commit = __webpack_require__(31711);
-;// CONCATENATED MODULE: ./lib/reconcile/assess/ancestry.js
+;// CONCATENATED MODULE: ./lib/reconcile/assess/read-git-history.js
 
 async function findAncestry(record, head, repository) {
     if (record === null)
@@ -42396,8 +42398,6 @@ async function relateHead(repository, head, commit) {
     return isBehind === 'unknown' || isForward === 'unknown' ? 'unknown' : 'diverged';
 }
 
-// EXTERNAL MODULE: ./lib/reconcile/assess/base-commit.js
-var base_commit = __webpack_require__(32894);
 // EXTERNAL MODULE: ./lib/github/earlier-runs.js
 var earlier_runs = __webpack_require__(42398);
 // EXTERNAL MODULE: ./lib/reconcile/assess/origin.js
@@ -44574,7 +44574,7 @@ function checkOlderData({ host: { name } }, uses, { leftovers }) {
 }
 
 // EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
-var assess = __webpack_require__(15409);
+var assess = __webpack_require__(9726);
 // EXTERNAL MODULE: ./lib/reconcile/join-urls/certificate-names.js + 1 modules
 var certificate_names = __webpack_require__(94110);
 // EXTERNAL MODULE: ./lib/reconcile/join-urls/reachability.js

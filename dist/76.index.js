@@ -1,8 +1,8 @@
-export const id = 898;
-export const ids = [898];
+export const id = 76;
+export const ids = [76];
 export const modules = {
 
-/***/ 71898:
+/***/ 20076:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -469,12 +469,6 @@ function adviseAdoption({ cluster: { name }, isLost }) {
 
 // EXTERNAL MODULE: ./lib/inventory-editor/draft.js + 3 modules
 var inventory_editor_draft = __webpack_require__(89956);
-// EXTERNAL MODULE: ./lib/fleet/host-aliases.js
-var host_aliases = __webpack_require__(40417);
-// EXTERNAL MODULE: ./lib/fleet/join-urls.js
-var join_urls = __webpack_require__(88721);
-// EXTERNAL MODULE: ./lib/fleet/tools/tools.js
-var tools = __webpack_require__(31747);
 // EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
 var discovered_cluster = __webpack_require__(33912);
 // EXTERNAL MODULE: ./lib/text/patterns.js
@@ -516,7 +510,7 @@ function findComment(line) {
 
 // EXTERNAL MODULE: ./lib/inventory-editor/text/host-ranges.js
 var host_ranges = __webpack_require__(47995);
-;// CONCATENATED MODULE: ./lib/move/relocate.js
+;// CONCATENATED MODULE: ./lib/move/edit-groups.js
 
 
 
@@ -598,6 +592,12 @@ function describeRelocation(draft, { host, leaves, joins }, all) {
     return `Move ${host} with its variables from ${oldPlaces} to ${newPlaces}.`;
 }
 
+// EXTERNAL MODULE: ./lib/fleet/host-aliases.js
+var host_aliases = __webpack_require__(40417);
+// EXTERNAL MODULE: ./lib/fleet/join-urls.js
+var join_urls = __webpack_require__(88721);
+// EXTERNAL MODULE: ./lib/fleet/tools/tools.js
+var tools = __webpack_require__(31747);
 ;// CONCATENATED MODULE: ./lib/move/first-server.js
 
 

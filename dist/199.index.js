@@ -3072,12 +3072,7 @@ async function setUpRepository(initial) {
     else if (!settings.dryRun) {
         const commit = planCommit(project, paths, workflow, edits);
         await confirmAndWrite(session, edits, usesGitHub);
-        let steps;
-        if (commit.refusal !== null)
-            steps = [[`${commit.refusal} Then run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init')}" again.`]];
-        else
-            steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
-        (0,print/* show */.W)([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
+        (0,print/* show */.W)([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(listNextSteps(session, project, workflow, commit))]);
     }
     else if (workflow !== null) {
         await showSetUp(session, workflow, planCommit(project, paths, workflow, edits));
@@ -3085,6 +3080,11 @@ async function setUpRepository(initial) {
     (0,print/* show */.W)(aboutUpgrades);
     if (settings.dryRun)
         (0,print/* say */.c)('This was a dry run. Nothing was written.');
+}
+function listNextSteps(session, project, workflow, commit) {
+    if (commit.refusal !== null)
+        return [[`${commit.refusal} Then run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init')}" again.`]];
+    return workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, session.options);
 }
 async function openGitHub({ checkout, progress }, fallback) {
     try {

@@ -587,8 +587,8 @@ async function findIgnoredInventory(checkout, files, named) {
 /* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
 
 
-const PUBLISHABLE = (0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/);
-const SECRET_FORMAT = (0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/);
+const PUBLISHABLE = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/), 'gm');
+const SECRET_FORMAT = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/));
 const NAME = /(?<![\w-])(?:([\w-]+)["']?[ \t]*[:=]|(--[\w-]+) (?!-))[ \t]*/g;
 const FURTHER_NAME = /(?:passwords|tokens|_pat|psk)$/i;
 const DESCRIBING_NAME = /(?:_ttl|length|_name|timeout|lifetime|pull_?secret|existing_?secret|pub(?:lic)?_?key)$/i;
@@ -596,7 +596,7 @@ const HARMLESS_VALUE = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_
 const PROSE = /^\s*[#;] *\w+ .*: \w+ \w+/;
 function findPlainSecrets(text) {
     let open = null;
-    const lines = text.replace(new RegExp(PUBLISHABLE, 'gm'), (match) => match.replace(/[^\n]/g, '')).split('\n');
+    const lines = text.replace(PUBLISHABLE, (match) => match.replace(/[^\n]/g, '')).split('\n');
     return lines.map((line) => {
         const indent = line.search(/\S/);
         if (indent < 0)
@@ -615,7 +615,7 @@ function findPlainSecrets(text) {
             else if (!HARMLESS_VALUE.test(value))
                 return name;
         }
-        return line.match(SECRET_FORMAT) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
+        return SECRET_FORMAT.test(line) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
     });
 }
 function looksRandom(word) {

@@ -1947,7 +1947,7 @@ async function patchOrCreate(servers, data) {
     return patch(servers, data);
 }
 function patch(servers, data) {
-    return servers.execute(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
+    return servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(RECORD, { data }));
 }
 function formatPending(pending) {
     return (0,last_applied_record/* isSameWork */.cq)(pending, last_applied_record/* NO_PENDING_WORK */.MU) ? null : JSON.stringify(pending);
@@ -32734,9 +32734,11 @@ const SETTLE_AFTER_START = { action: 'settle', seconds: 5 };
 /* harmony export */ });
 /* harmony import */ var _fleet_diff_compare_clusters_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(60760);
 /* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(89998);
-/* harmony import */ var _state_certificates_foreign_ca_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55091);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54248);
+/* harmony import */ var _state_certificates_foreign_ca_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55091);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
 /* harmony import */ var _plan_inputs_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32009);
+
 
 
 
@@ -32750,7 +32752,7 @@ function withFormerHosts(input, head, earlier) {
     if (![earlierCluster, desired.cluster].every(({ valid, isEnabled }) => valid && isEnabled))
         return input;
     const planned = desired.hosts.map(({ host }) => host);
-    const listedMachines = new Set([...planned, ...head.clusters.flatMap(({ hosts }) => hosts)].map(_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_1__/* .projectOf */ .v8));
+    const listedMachines = new Set([...planned, ...(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .allHosts */ .FD)(head)].map(_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_1__/* .projectOf */ .v8));
     const { leaving, changes } = (0,_fleet_diff_compare_clusters_js__WEBPACK_IMPORTED_MODULE_0__/* .compareClusters */ .$)(earlierCluster, desired.cluster);
     const former = leaving
         .filter(({ name }) => earlier.host === undefined || name === earlier.host)
@@ -32771,12 +32773,12 @@ function withoutUnrelatedFormerHosts(input, facts) {
     const unrelated = facts.hosts.filter((host) => host.entry.listedAt !== undefined && !mayBelongToCluster(facts, host));
     if (unrelated.length === 0)
         return input;
-    const names = new Set((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(unrelated));
+    const names = new Set((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(unrelated));
     const hosts = input.desired.hosts.filter(({ host }) => !names.has(host.name));
     const forgotten = unrelated.filter((host) => host.observation?.kind === 'unreachable' && isOnRecord(facts, host));
     return {
         ...input,
-        forgottenHosts: facts.state.intent.forceUnreachable ? (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(forgotten) : [],
+        forgottenHosts: facts.state.intent.forceUnreachable ? (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(forgotten) : [],
         desired: { ...input.desired, hosts },
         changes: input.changes.filter(({ host }) => !names.has(host)),
     };
@@ -32789,7 +32791,7 @@ function mayBelongToCluster(facts, host) {
         return false;
     if (host.isMember)
         return true;
-    if ((0,_state_certificates_foreign_ca_js__WEBPACK_IMPORTED_MODULE_4__/* .trustsForeignCa */ .O)(facts, host) || facts.members.servesForeignCluster(host.name))
+    if ((0,_state_certificates_foreign_ca_js__WEBPACK_IMPORTED_MODULE_5__/* .trustsForeignCa */ .O)(facts, host) || facts.members.servesForeignCluster(host.name))
         return false;
     if (host.node !== null)
         return true;
@@ -38616,7 +38618,7 @@ function planSnapshot(facts, request, queue) {
 function checkAgentAheadOfServers(facts, host) {
     const target = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
     const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)((0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values());
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .hasServer */ .qq)(host) || ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
+    if (host.hasServer || ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
         return [];
     const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
     const upgrade = host.entry.isOutOfTurn ? (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade', host.name) : (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade');
@@ -38694,10 +38696,10 @@ function adviseGivingUp(facts, host, { release, before: { version: own } }, comm
         return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeWayBack */ .In)(facts, record, command);
     if (own === undefined)
         return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
-    const previous = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasServer */ .qq)(host) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, own) ? (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)([own, (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const previous = host.hasServer && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, own) ? (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)([own, (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .recordedWayBack */ .N9)(facts).release]) : own;
     const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
-    const hasNewerServer = facts.hosts.some((each) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasServer */ .qq)(each) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
-    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasServer */ .qq)(host) && hasNewerServer) {
+    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
+    if (!host.hasServer && hasNewerServer) {
         const waiting = facts.hosts.filter((each) => each !== host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(each) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(each, previous));
         return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
@@ -38781,13 +38783,13 @@ function describeWayBack(facts, record, upgrade) {
         return `see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
     const affected = [...new Set([failed, ...unfinished])];
     const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
-    const isLimitedToAgents = !affected.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(failed) !== '';
+    const isLimitedToAgents = !affected.some((host) => host.hasServer) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(failed) !== '';
     if (first && isLimitedToAgents)
         return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
     return describeTakingAllBack(facts, upgrade, failed, previous);
 }
 function findPreviousVersion(facts, { active, target }, failed) {
-    const own = !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)(failed) && active?.host === failed.name ? active.version : undefined;
+    const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
     const version = own ?? (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
     return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
@@ -38801,7 +38803,7 @@ function describeTakingAgentsBack(facts, upgrade, agents, goal) {
 function findServerNeedingRestore(facts, goal = _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO) {
     return facts.hosts.find((host) => {
         const isDowngrade = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
-        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)(host) && isDowngrade && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
+        return host.hasServer && isDowngrade && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
     });
 }
 function adviseGoingBack(facts, upgrade, goal, edit) {
@@ -38872,7 +38874,7 @@ function adviseKeepingRelease(facts, server, upgrade) {
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const unfinished = facts.hosts.filter((host) => host === failed || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, release));
     const [first, ...others] = unfinished.filter(({ entry }) => !entry.leaving);
-    if (first && !unfinished.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)) {
+    if (first && !unfinished.some((host) => host.hasServer)) {
         const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO);
         return `${cause} To take the agents back, ${keep} for the cluster, and ${takeBack}`;
     }
@@ -38882,7 +38884,7 @@ function adviseKeepingRelease(facts, server, upgrade) {
 }
 function adviseOnHalted(facts, halted) {
     const [first] = halted;
-    const servers = halted.filter(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq);
+    const servers = halted.filter((host) => host.hasServer);
     if (servers.length === 0)
         return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
     const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
@@ -38895,7 +38897,7 @@ function unstartedReleaseNote(facts, host) {
     if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
         return null;
     const previous = host.nodeVersion;
-    const othersKeepRelease = !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasServer */ .qq)(host) || findServerNeedingRestore(facts, () => previous);
+    const othersKeepRelease = !host.hasServer || findServerNeedingRestore(facts, () => previous);
     const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
     const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host);
     const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .minorReleaseOf */ .oG)(declared);
@@ -40058,7 +40060,7 @@ function checkHeadscaleServer(facts) {
         const { name, current, entry, desiredRole } = host;
         const wasDeclaredThere = entry.before?.hostsHeadscale === true;
         const runsHeadscale = wasDeclaredThere || current?.hostsHeadscale === true;
-        const isServer = current === null ? !(0,absence/* isGivenUp */.hF)(facts, host) : host.isMember || host.isUp('server');
+        const isServer = current === null ? !(0,absence/* isGivenUp */.hF)(facts, host) : host.hasServer;
         if (!runsHeadscale || !isServer || desiredRole === 'server')
             return [];
         const editMovesHeadscale = wasDeclaredThere && !state.desired.cluster.hosts.some(({ headscale }) => headscale?.isInCluster);
@@ -51356,7 +51358,7 @@ class HostFacts {
         const { isSqlite, identity } = this.#members;
         if (identity === null)
             return this.runningRole !== 'agent';
-        return isSqlite && this.servesApi;
+        return isSqlite && this.#servesApi;
     }
     get hasRecordedDatastore() {
         if (this.current === null || this.isSuperseded)
@@ -51381,6 +51383,9 @@ class HostFacts {
     }
     get isMember() {
         return this.member === 'voter' || this.isLearner;
+    }
+    get hasServer() {
+        return this.isMember || this.isUp('server');
     }
     get isLearner() {
         return this.member === 'learner' || this.member === 'unstarted';
@@ -51413,9 +51418,9 @@ class HostFacts {
     }
     get isApiReady() {
         const server = this.#state.observed.servers.get(this.name);
-        return server !== undefined && this.servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(server.ready, false);
+        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(server.ready, false);
     }
-    get servesApi() {
+    get #servesApi() {
         return this.#members.servesApi(this.name);
     }
     get unknownReadiness() {
@@ -53854,7 +53859,7 @@ function outOfTurnEntry(facts, named) {
     const hasOwnRecord = record && (0,_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_2__/* .isRecordOf */ .v)(record, request);
     if (node === null || hasOwnRecord || named.did('end-maintenance'))
         return null;
-    if (named.isMember || named.isUp('server') || named.current?.roleFile === 'server') {
+    if (named.hasServer || named.current?.roleFile === 'server') {
         const isRepair = named.service('server')?.isCrashLooping || named.did('record-node');
         return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
     }
@@ -53892,7 +53897,6 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   hu: () => (/* binding */ runsVersion),
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
-/* harmony export */   qq: () => (/* binding */ hasServer),
 /* harmony export */   tH: () => (/* binding */ listReleases),
 /* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
@@ -53931,9 +53935,6 @@ function runsNewerVersion(host) {
 function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }) {
     const installed = current?.installedRelease ?? '';
     return (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(installed, declaredVersion) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(declaredVersion, installed, !isOnSqlite);
-}
-function hasServer(host) {
-    return host.isMember || host.isUp('server');
 }
 function findManualUpgrade({ hosts }) {
     return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));
@@ -54152,7 +54153,7 @@ function planPromotion(facts, agent) {
     return new _preflight_scope_js__WEBPACK_IMPORTED_MODULE_2__/* .Scope */ .HG(state, { steps, refusals: refused });
 }
 function declarePromotion(facts, agent, lost) {
-    const involved = facts.hosts.filter((host) => host === agent || host.isMember || host.isUp('server') || lost.includes(host.name));
+    const involved = facts.hosts.filter((host) => host === agent || host.hasServer || lost.includes(host.name));
     const survivor = involved.find((host) => host.isHealthyVoter)?.host;
     const survivorUrl = survivor === undefined ? null : (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_7__/* .formatJoinUrl */ .bc)(survivor.address, (0,_state_join_urls_api_port_js__WEBPACK_IMPORTED_MODULE_8__/* .inferApiPort */ .m)(facts));
     const redirect = (host, url) => {

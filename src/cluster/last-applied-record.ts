@@ -14,7 +14,7 @@ import {
 } from '../state/observed/last-applied-record.js';
 import { despiteOutage } from './kubectl/api-outage.js';
 import type { Servers } from './kubectl/failover.js';
-import { create } from './kubectl/kubectl.js';
+import { create, mergePatch } from './kubectl/kubectl.js';
 import type { ClusterOptions } from './options.js';
 
 const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
@@ -74,7 +74,7 @@ async function patchOrCreate(servers: Servers, data: Readonly<Record<string, str
 }
 
 function patch(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
-  return servers.execute(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
+  return servers.execute(mergePatch(RECORD, { data }));
 }
 
 function formatPending(pending: PendingWork): string | null {

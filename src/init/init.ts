@@ -43,13 +43,13 @@ import { type Step, stepBlocks } from './next-steps/common-steps.js';
 import { terminalSteps } from './next-steps/terminal-steps.js';
 import { upgradeBlocks } from './next-steps/upgrade-advice.js';
 import { stepsAfterFiles } from './next-steps/workflow-steps.js';
-import { planCommit } from './pull-request/commit.js';
+import { type Commit, planCommit } from './pull-request/commit.js';
 import { createQuestions, requireConfirmation } from './questions.js';
 import { removeSetUp } from './remove.js';
 import type { InitSession } from './session.js';
 import { setUp, showSetUp } from './set-up.js';
 import { readChoices } from './workflow/choices.js';
-import { draftWorkflow } from './workflow/draft-workflow.js';
+import { type DraftedWorkflow, draftWorkflow } from './workflow/draft-workflow.js';
 import { chooseNames } from './workflow/existing-workflow.js';
 import { DEFAULT_NAMES, type Names } from './workflow/workflow-names.js';
 
@@ -132,16 +132,22 @@ async function setUpRepository(initial: InitSession): Promise<void> {
   } else if (!settings.dryRun) {
     const commit = planCommit(project, paths, workflow, edits);
     await confirmAndWrite(session, edits, usesGitHub);
-    let steps: readonly Step[];
-    if (commit.refusal !== null)
-      steps = [[`${commit.refusal} Then run "${withGivenOptions('fleet-role init')}" again.`]];
-    else steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
-    show([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
+    show([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(listNextSteps(session, project, workflow, commit))]);
   } else if (workflow !== null) {
     await showSetUp(session, workflow, planCommit(project, paths, workflow, edits));
   }
   show(aboutUpgrades);
   if (settings.dryRun) say('This was a dry run. Nothing was written.');
+}
+
+function listNextSteps(
+  session: InitSession,
+  project: Project,
+  workflow: DraftedWorkflow | null,
+  commit: Commit,
+): readonly Step[] {
+  if (commit.refusal !== null) return [[`${commit.refusal} Then run "${withGivenOptions('fleet-role init')}" again.`]];
+  return workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, session.options);
 }
 
 /** Returns null after saying why GitHub cannot be used, and what init can do without it. */

@@ -5,20 +5,25 @@ import { anyOf } from '../text/patterns.js';
 import { isSecretName } from '../text/secret-names.js';
 
 /** Text that looks random, but is encrypted or public. */
-const PUBLISHABLE = anyOf(
-  /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/,
-  /ENC\[.*?\]|\bage1\w+/, // A value of SOPS, and its recipient.
-  /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/,
-  /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, // A public key, and its comment.
-  /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/,
+const PUBLISHABLE = new RegExp(
+  anyOf(
+    /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/,
+    /ENC\[.*?\]|\bage1\w+/, // A value of SOPS, and its recipient.
+    /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/,
+    /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, // A public key, and its comment.
+    /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/,
+  ),
+  'gm',
 );
 
 /** A match stops a commit, so these are narrower than the formats that `redactSecrets` masks in a log. */
-const SECRET_FORMAT = anyOf(
-  /\bK10\w+::|\b[th]skey-\w/, // A token of k3s, Tailscale or Headscale.
-  /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, // A bootstrap token.
-  /:\/\/[^\s/:@]*:[^\s/@{$]+@/, // A URL with a password.
-  /PRIVATE KEY-----/,
+const SECRET_FORMAT = new RegExp(
+  anyOf(
+    /\bK10\w+::|\b[th]skey-\w/, // A token of k3s, Tailscale or Headscale.
+    /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, // A bootstrap token.
+    /:\/\/[^\s/:@]*:[^\s/@{$]+@/, // A URL with a password.
+    /PRIVATE KEY-----/,
+  ),
 );
 
 /** A variable or a flag, up to its value. */
@@ -46,7 +51,7 @@ const PROSE = /^\s*[#;] *\w+ .*: \w+ \w+/;
 export function findPlainSecrets(text: string): readonly (string | null)[] {
   // In YAML, a value may continue on the lines that are indented further than its key.
   let open: { readonly name: string; readonly indent: number } | null = null;
-  const lines = text.replace(new RegExp(PUBLISHABLE, 'gm'), (match) => match.replace(/[^\n]/g, '')).split('\n');
+  const lines = text.replace(PUBLISHABLE, (match) => match.replace(/[^\n]/g, '')).split('\n');
   return lines.map((line) => {
     const indent = line.search(/\S/);
     if (indent < 0) return null;
@@ -59,7 +64,7 @@ export function findPlainSecrets(text: string): readonly (string | null)[] {
       if (/^(?:[|>][+-]?)?\s*$/.test(value)) open = { name, indent: match.index };
       else if (!HARMLESS_VALUE.test(value)) return name;
     }
-    return line.match(SECRET_FORMAT) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
+    return SECRET_FORMAT.test(line) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
   });
 }
 

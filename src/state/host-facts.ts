@@ -172,7 +172,7 @@ export class HostFacts {
     const { isSqlite, identity } = this.#members;
     // While the cluster does not respond, any host that does not run an agent may be its server.
     if (identity === null) return this.runningRole !== 'agent';
-    return isSqlite && this.servesApi;
+    return isSqlite && this.#servesApi;
   }
 
   /**
@@ -214,6 +214,11 @@ export class HostFacts {
 
   get isMember(): boolean {
     return this.member === 'voter' || this.isLearner;
+  }
+
+  /** The host has an etcd member or runs a server, whatever its declared role. */
+  get hasServer(): boolean {
+    return this.isMember || this.isUp('server');
   }
 
   /** The host's etcd member was added, but does not vote yet. */
@@ -265,11 +270,11 @@ export class HostFacts {
   /** The host's own API server responds for the managed cluster, and is ready. */
   get isApiReady(): boolean {
     const server = this.#state.observed.servers.get(this.name);
-    return server !== undefined && this.servesApi && valueOr(server.ready, false);
+    return server !== undefined && this.#servesApi && valueOr(server.ready, false);
   }
 
   /** The host's own API server responds for the managed cluster. */
-  get servesApi(): boolean {
+  get #servesApi(): boolean {
     return this.#members.servesApi(this.name);
   }
 

@@ -84,9 +84,7 @@ export function planPromotion(facts: Facts, agent: HostFacts): Scope {
 
 /** An inventory that has only the current servers and the agent as servers, and the lost servers as agents. */
 function declarePromotion(facts: Facts, agent: HostFacts, lost: readonly string[]): Desired {
-  const involved = facts.hosts.filter(
-    (host) => host === agent || host.isMember || host.isUp('server') || lost.includes(host.name),
-  );
+  const involved = facts.hosts.filter((host) => host === agent || host.hasServer || lost.includes(host.name));
   const survivor = involved.find((host) => host.isHealthyVoter)?.host;
   const survivorUrl = survivor === undefined ? null : formatJoinUrl(survivor.address, inferApiPort(facts));
 

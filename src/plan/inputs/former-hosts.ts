@@ -1,6 +1,6 @@
 import { compareClusters } from '../../fleet/diff/compare-clusters.js';
 import { projectOf } from '../../fleet/diff/host-pairs.js';
-import type { Fleet } from '../../fleet/fleet.js';
+import { allHosts, type Fleet } from '../../fleet/fleet.js';
 import { trustsForeignCa } from '../../state/certificates/foreign-ca.js';
 import type { DesiredHost } from '../../state/desired.js';
 import type { Facts } from '../../state/facts.js';
@@ -29,7 +29,7 @@ export function withFormerHosts(input: PlanInput, head: Fleet, earlier: EarlierC
   if (![earlierCluster, desired.cluster].every(({ valid, isEnabled }) => valid && isEnabled)) return input;
 
   const planned = desired.hosts.map(({ host }) => host);
-  const listedMachines = new Set([...planned, ...head.clusters.flatMap(({ hosts }) => hosts)].map(projectOf));
+  const listedMachines = new Set([...planned, ...allHosts(head)].map(projectOf));
   const { leaving, changes } = compareClusters(earlierCluster, desired.cluster);
   const former = leaving
     .filter(({ name }) => earlier.host === undefined || name === earlier.host)

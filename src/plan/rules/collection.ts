@@ -53,7 +53,7 @@ function checkHeadscaleServer(facts: Facts): readonly Refusal[] {
     const wasDeclaredThere = entry.before?.hostsHeadscale === true;
     const runsHeadscale = wasDeclaredThere || current?.hostsHeadscale === true;
     // An unreachable host is assumed to be a server still, unless it has been given up.
-    const isServer = current === null ? !isGivenUp(facts, host) : host.isMember || host.isUp('server');
+    const isServer = current === null ? !isGivenUp(facts, host) : host.hasServer;
     if (!runsHeadscale || !isServer || desiredRole === 'server') return [];
     const editMovesHeadscale =
       wasDeclaredThere && !state.desired.cluster.hosts.some(({ headscale }) => headscale?.isInCluster);

@@ -37,7 +37,7 @@ export function outOfTurnEntry(facts: ClusterFacts, named: HostFacts): DesiredHo
   const hasOwnRecord = record && isRecordOf(record, request);
   if (node === null || hasOwnRecord || named.did('end-maintenance')) return null;
 
-  if (named.isMember || named.isUp('server') || named.current?.roleFile === 'server') {
+  if (named.hasServer || named.current?.roleFile === 'server') {
     const isRepair = named.service('server')?.isCrashLooping || named.did('record-node');
     return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
   }

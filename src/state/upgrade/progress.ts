@@ -49,11 +49,6 @@ export function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }: H
   return isOlderThan(installed, declaredVersion) && mayGoBackInPlace(declaredVersion, installed, !isOnSqlite);
 }
 
-/** The host has an etcd member or runs a server, whatever its declared role. */
-export function hasServer(host: HostFacts): boolean {
-  return host.isMember || host.isUp('server');
-}
-
 /** The server that the operator has to upgrade before fleet-role upgrades the other nodes, if there is one. */
 export function findManualUpgrade({ hosts }: Facts): HostFacts | undefined {
   return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));

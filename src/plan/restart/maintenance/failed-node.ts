@@ -7,7 +7,7 @@ import { stateBeforeRestart } from '../../../state/restart/maintenance-progress.
 import { ignoresCheck } from '../../../state/restart/overridable-checks.js';
 import { findPeerFaults, findUpgradeFaults } from '../../../state/upgrade/faults.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { hasServer, runsOlderVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
+import { runsOlderVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
 import { refuse } from '../node-restart-checks.js';
 import { declareAgainFor } from './go-back-advice.js';
 
@@ -17,7 +17,7 @@ import { declareAgainFor } from './go-back-advice.js';
 export function checkAgentAheadOfServers(facts: Facts, host: HostFacts): readonly Refusal[] {
   const target = targetVersionOf(host);
   const oldest = oldestOf(serverVersions(facts).values());
-  if (hasServer(host) || (minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)) return [];
+  if (host.hasServer || (minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)) return [];
   const previous = stateBeforeRestart(facts, host).version ?? oldest;
   const upgrade = host.entry.isOutOfTurn ? commandFor('upgrade', host.name) : commandFor('upgrade');
   const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${declareAgainFor([host], previous)}, and run ${upgrade}.`;

@@ -9,7 +9,7 @@ import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { hasServer, isHalted, listReleases, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
+import { isHalted, listReleases, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
 import {
@@ -72,11 +72,11 @@ function adviseGivingUp(
   // No Node could be read before the run, because an earlier release had taken the API down.
   if (own === undefined) return `declare the last one that worked, and ${describeApplyAfterEdit()}`;
   // This server may have got a release that then failed on the next one.
-  const previous = hasServer(host) && isHalted(facts, own) ? oldestOf([own, recordedWayBack(facts).release]) : own;
+  const previous = host.hasServer && isHalted(facts, own) ? oldestOf([own, recordedWayBack(facts).release]) : own;
   const then = isRestored ? '.' : `, and ${describeApplyAfterEdit()}`;
   // After a revert, the next playbook run would downgrade the servers.
-  const hasNewerServer = facts.hosts.some((each) => hasServer(each) && isOlderThan(previous, each.nodeVersion));
-  if (!hasServer(host) && hasNewerServer) {
+  const hasNewerServer = facts.hosts.some((each) => each.hasServer && isOlderThan(previous, each.nodeVersion));
+  if (!host.hasServer && hasNewerServer) {
     const waiting = facts.hosts.filter(
       (each) => each !== host && runsOlderVersion(each) && runsVersion(each, previous),
     );

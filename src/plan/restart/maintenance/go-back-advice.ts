@@ -20,7 +20,6 @@ import { currentMaintenance } from '../../../state/restart/maintenance-progress.
 import {
   findFailedNode,
   findUnstartedRelease,
-  hasServer,
   isDown,
   isHalted,
   listReleases,
@@ -79,7 +78,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
   // The hosts that still wait would get the release next, so the edit has to cover them too.
   const affected = [...new Set([failed, ...unfinished])];
   const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
-  const isLimitedToAgents = !affected.some(hasServer) && targetVersionOf(failed) !== '';
+  const isLimitedToAgents = !affected.some((host) => host.hasServer) && targetVersionOf(failed) !== '';
   if (first && isLimitedToAgents) return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
   return describeTakingAllBack(facts, upgrade, failed, previous);
 }
@@ -87,7 +86,7 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
 /** The release that the failed node returns to; null if the record has none that is older than the upgrade's. */
 function findPreviousVersion(facts: Facts, { active, target }: MaintenanceRecord, failed: HostFacts): string | null {
   // An agent may have run another release than the servers.
-  const own = !hasServer(failed) && active?.host === failed.name ? active.version : undefined;
+  const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
   const version = own ?? recordedWayBack(facts).release;
   return listReleases(target).some((each) => isOlderThan(version, each)) ? version : null;
 }
@@ -115,7 +114,7 @@ function describeTakingAgentsBack(
 export function findServerNeedingRestore(facts: Facts, goal: Goal = targetVersionOf): HostFacts | undefined {
   return facts.hosts.find((host) => {
     const isDowngrade = isOlderThan(goal(host), host.nodeVersion);
-    return hasServer(host) && isDowngrade && !mayGoBackInPlace(host.nodeVersion, goal(host), host.isMember);
+    return host.hasServer && isDowngrade && !mayGoBackInPlace(host.nodeVersion, goal(host), host.isMember);
   });
 }
 
@@ -197,7 +196,7 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
   const failed = findFailedNode(facts);
   const unfinished = facts.hosts.filter((host) => host === failed || !runsVersion(host, release));
   const [first, ...others] = unfinished.filter(({ entry }) => !entry.leaving);
-  if (first && !unfinished.some(hasServer)) {
+  if (first && !unfinished.some((host) => host.hasServer)) {
     const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], targetVersionOf);
     return `${cause} To take the agents back, ${keep} for the cluster, and ${takeBack}`;
   }
@@ -212,7 +211,7 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
  */
 export function adviseOnHalted(facts: Facts, halted: readonly [HostFacts, ...HostFacts[]]): string {
   const [first] = halted;
-  const servers = halted.filter(hasServer);
+  const servers = halted.filter((host) => host.hasServer);
   if (servers.length === 0) return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
   // Some servers may have got an earlier release that then failed on the next one.
   const previous = oldestOf(servers.map((host) => host.nodeVersion));
@@ -225,7 +224,7 @@ export function unstartedReleaseNote(facts: Facts, host: HostFacts): (Note & { r
   const release = findUnstartedRelease(facts, host);
   if (release === null || currentMaintenance(facts)?.active?.host === host.name) return null;
   const previous = host.nodeVersion;
-  const othersKeepRelease = !hasServer(host) || findServerNeedingRestore(facts, () => previous);
+  const othersKeepRelease = !host.hasServer || findServerNeedingRestore(facts, () => previous);
   const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
 
   const declared = targetVersionOf(host);

@@ -28,6 +28,7 @@ test('every release has fixtures', () => {
       '9288169',
       '8e35238',
       '056beeb',
+      '14314c3',
     ]),
   );
 });

@@ -10,6 +10,7 @@ import {
   TAKEN_OUT_NODE,
   UNCHANGED_RESTART,
   UNFINISHED_WORK,
+  WAYS_BACK,
 } from './releases.js';
 
 const COMMIT = 'b'.repeat(40);
@@ -113,4 +114,12 @@ test('the way back is read as it was written, and outlasts the record of its upg
     repository: expect.any(String),
     wayBack,
   });
+});
+
+test.each(WAYS_BACK)('the way back of 14314c3 is read whole, also after an apply: %s', async (wayBack) => {
+  const world = new FakeCluster(1);
+  const { configMap } = clusterObjects(2, COMMIT, IDENTITY);
+  world.put('configmaps', { ...configMap, data: { ...configMap.data, wayBack } });
+  expect(await world.api().record([N1], true)).toEqual({ ok: true });
+  expect((await world.api().observe(N1)).record.value.wayBack).toEqual(JSON.parse(wayBack));
 });

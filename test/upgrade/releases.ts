@@ -1,6 +1,6 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
-// format-2-recovery/ (8edb098 to 056beeb) are verbatim copies.
+// format-2-recovery/ (8edb098 to 14314c3) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 
@@ -228,3 +228,32 @@ export const AUTHORIZED_KEYS = [
     line: `restrict,port-forwarding ${WORKFLOW_KEY} fleet-role-prod-hosts:octo/fleet`,
   },
 ];
+
+/** What 14314c3 writes to the role directory of a server that is on SQLite. */
+export const SQLITE_SERVER: Readonly<Record<string, string>> = { role: 'server\n', cluster: '5c0ffee0\n', sqlite: '' };
+
+/** The key that 14314c3 adds to the ConfigMap when an upgrade begins: with a backup, and before it has one. */
+export const WAYS_BACK: readonly string[] = [
+  '{"release":"v1.34.7+k3s1","backup":"mini1:/var/lib/rancher/k3s/server/db/snapshots/fleet-role-mini1-1772366400","savedAt":1772366400000}',
+  '{"release":"v1.34.7+k3s1","backup":null,"savedAt":null}',
+];
+
+/** The name under which 14314c3 keeps the image from before an agent's upgrade, in the project github-runner. */
+export const PREVIOUS_IMAGE = 'fleet-role-previous:github-runner-agent';
+
+/**
+ * A check run of 14314c3 for the cluster github_runner_cluster, in a workflow without the input `inventory`.
+ * v1.34.8 has left the server mini2 down, and this apply has failed to repair it with v1.34.9.
+ */
+export const CHECK_RUN = {
+  id: 1001,
+  name: 'fleet-role apply',
+  external_id: 'fleet-role apply 1d8fc6ceb1f94c6326d6d5483d258fcb',
+  conclusion: 'failure',
+  started_at: '2026-03-01T12:00:00Z',
+  completed_at: '2026-03-01T12:10:00Z',
+  output: {
+    summary: 'The upgrade to `v1.34.9+k3s1` failed on mini2.',
+    text: '<!-- fleet-role state v1 [{"cluster":"207f1a7f75","applied":"b2a32ce7309fd32b148589d60a88b638bbe8648f","begun":["8cae9ac1a2ad289fb026c4cd17436b001a1832eb"],"awaitsRemoval":false,"halted":"v1.34.8+k3s1, v1.34.9+k3s1","maintenance":{"mode":"upgrade","target":"v1.34.8+k3s1","usesCommand":false},"wayBack":{"release":"v1.34.7+k3s1","savedAt":1772366400000},"nodes":[{"release":"v1.34.7+k3s1","marks":["pending","backup"],"hosts":"ae462f2b3f"},{"release":"v1.34.7+k3s1","tried":"v1.34.9+k3s1","marks":["pending","active","cordoned","down","crashing","unsettled"],"hosts":"6630d7f13a"},{"release":"v1.34.7+k3s1","marks":["pending"],"hosts":"607950a52f,cf5cba6ce4,c084e242f8"}],"isStopped":false}] -->',
+  },
+};

@@ -16,6 +16,7 @@ import { checkImages } from '../../../src/preflight/starts.js';
 import { known } from '../../../src/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
+import { PREVIOUS_IMAGE } from '../../upgrade/releases.js';
 
 // The real scripts, with upgrade-docker.sh as `docker`.
 
@@ -141,6 +142,13 @@ test('the same step puts the old release back', async () => {
   const host = await agent();
   await upgrade(host);
   expect(await upgrade(host, OLD)).toEqual({ env: OLD_ENV, images: { node: OLD }, container: OLD });
+});
+
+test('the image that 14314c3 has kept brings the old release back without a build', async () => {
+  const host = await agent({ env: NEW_ENV, images: { node: NEW, [PREVIOUS_IMAGE]: OLD } });
+  host.write('container', NEW);
+  host.write('offline');
+  expect(await upgrade(host, OLD)).toMatchObject({ env: OLD_ENV, images: { node: OLD }, container: OLD });
 });
 
 describe('the image in use is kept', () => {

@@ -51,7 +51,8 @@ describe.each(readdirSync(FOLDER))('the released workflow %s', (file) => {
     ['inputs.force || false', 'inputs.force || true'],
     ['          host:', `          drain: \${{ inputs.drain }}\n$&`],
     ['          host:', '          drain: evict\n$&'],
-    ['17 4', '17 5'],
+    // Later releases have the schedule in a file of its own.
+    released.includes('cron') ? ['17 4', '17 5'] : ['  workflow_call:\n', ''],
   ])('counts as edited if %j becomes %j', (from, to) => {
     expect(isGenerated(released.replace(from, to), spec, DEFAULT_NAMES)).toBe(false);
   });

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { readEarlierRuns } from '../../src/github/earlier-runs.js';
+import { isRecordOf, withHostNames } from '../../src/github/state-record.js';
+import { listMarked } from '../../src/state/state-record.js';
+import { CHECK_RUN } from './releases.js';
+
+const HOSTS = ['mini1', 'mini2', 'mini3', 'mini4', 'mini5'];
+
+test('the check run of 14314c3 is found under any name, and its state record is read whole', () => {
+  const [run] = readEarlierRuns([{ ...CHECK_RUN, name: 'another name' }], [null]);
+  expect(run).toMatchObject({ mode: 'apply', isStopped: false, time: Date.parse(CHECK_RUN.completed_at) });
+  const [stored] = run.records;
+  expect(isRecordOf(stored, ['github_runner_cluster'])).toBe(true);
+  const record = withHostNames(stored, HOSTS);
+  expect(record).toMatchObject({
+    applied: 'b2a32ce7309fd32b148589d60a88b638bbe8648f',
+    begun: ['8cae9ac1a2ad289fb026c4cd17436b001a1832eb'],
+    awaitsRemoval: false,
+    halted: 'v1.34.8+k3s1, v1.34.9+k3s1',
+    maintenance: { mode: 'upgrade', target: 'v1.34.8+k3s1', usesCommand: false },
+    wayBack: { release: 'v1.34.7+k3s1', savedAt: 1_772_366_400_000 },
+  });
+  expect([listMarked(record, 'pending'), listMarked(record, 'backup')]).toEqual([HOSTS, ['mini1']]);
+  expect(record.nodes.get('mini2')).toMatchObject({
+    release: 'v1.34.7+k3s1',
+    tried: 'v1.34.9+k3s1',
+    marks: ['pending', 'active', 'cordoned', 'down', 'crashing', 'unsettled'],
+  });
+});

@@ -63,6 +63,7 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
     const environment = {
       PATH: USER_PATH,
       HOME: base,
+      GIT_CONFIG_NOSYSTEM: '1',
       ...compileCache(),
       RUNNER_TEMP: temp,
       GITHUB_WORKSPACE: base,

@@ -216,6 +216,7 @@ export class GitServer {
       const child = spawn('git', ['http-backend'], {
         env: {
           PATH: process.env.PATH,
+          GIT_CONFIG_NOSYSTEM: '1',
           GIT_PROJECT_ROOT: this.#root,
           GIT_HTTP_EXPORT_ALL: '1',
           GIT_PROTOCOL: record.headers['git-protocol'] ?? '',

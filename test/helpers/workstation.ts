@@ -142,7 +142,14 @@ export class Workstation {
     const PATH = name
       ? `${this.home}/node:/usr/local/bin:/usr/bin:/bin`
       : `${dirname(process.execPath)}:${process.env.PATH}`;
-    const variables = { PATH, HOME: this.home, NO_COLOR: '1', GH_TELEMETRY: '0', ...compileCache() };
+    const variables = {
+      PATH,
+      HOME: this.home,
+      NO_COLOR: '1',
+      GH_TELEMETRY: '0',
+      GIT_CONFIG_NOSYSTEM: '1',
+      ...compileCache(),
+    };
     return ['-i', ...Object.entries(variables).map(([name, value]) => `${name}=${value}`), ...asAccount];
   }
 }

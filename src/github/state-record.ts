@@ -57,7 +57,12 @@ export function parseStateRecords(text: string): readonly StoredRecord[] | null 
 
 /** Any workflow can write a check run. This may throw for a value of the wrong type. */
 function isWellFormed({ applied, begun, halted, maintenance, wayBack, nodes }: StoredRecord): boolean {
-  const ofNodes = nodes.flatMap(({ release, tried, marks }) => [release, tried, ...marks.values()]);
+  const ofNodes = nodes.flatMap(({ release, tried, installed, marks }) => [
+    release,
+    tried,
+    installed,
+    ...marks.values(),
+  ]);
   return (
     begun.concat(applied ?? []).every(isCommit) &&
     [halted, maintenance?.target, wayBack?.release, ...ofNodes].every((each) => typeof (each ?? '') === 'string') &&

@@ -30,6 +30,7 @@ import { computePurpose } from './outline/purpose.js';
 import { withRunningVersions } from './outline/running-versions.js';
 import { type ClusterPlan, emptyPlan, unguardedServers } from './plan.js';
 import type { PlannedStep } from './planned-step.js';
+import { findFaultOfHost } from './restart/maintenance/go-back-advice.js';
 import { maintenanceNotes } from './restart/maintenance/unfinished.js';
 import { offlineRefusals } from './rules/offline.js';
 import { planSteps } from './simulate-run.js';
@@ -108,8 +109,8 @@ function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[
     ...assumedDatastoreNotes(state),
     ...assumedJoinNotes(atStart, steps),
     ...collectStateNotes(state, atEnd),
-    // The steps of an offline plan may be what the note would advise.
-    ...(state.observed.isLive || steps.length === 0 ? maintenanceNotes(atStart) : []),
+    // The steps of an offline plan may be what the note would advise, unless they cannot help.
+    ...(state.observed.isLive || steps.length === 0 || findFaultOfHost(atStart) ? maintenanceNotes(atStart) : []),
     ...skippedServerNotes(atEnd),
     ...pendingNotes(atEnd),
     ...provisioningNotes(atStart),

@@ -97,8 +97,8 @@ interface FailedUpgrade {
   readonly release: string;
   /** The release that the run has put back, and has seen work. Null if it has not. */
   readonly restored: string | null;
-  /** How to try the release again, and how to give it up, each in whole sentences. */
-  readonly choices: readonly [retry: string, wayBack: string];
+  /** How to try the release again, and how to give it up if that can help, each in whole sentences. */
+  readonly choices: readonly string[];
 }
 
 export interface ClusterHealth {

@@ -58,7 +58,7 @@ export interface CheckResult extends Pick<Diagnostic<CheckCode>, 'code' | 'hosts
   readonly apiError?: string;
   /** Set if it concerns volumes that an earlier role change left behind. A status warns of those itself, only once. */
   readonly isAboutLeftovers?: true;
-  /** Set if the host must not start in its new role, even as a repair. */
+  /** Set if the host must not start in its new role or with its new release, even as a repair. */
   readonly bindsRepair?: true;
   /** For a pass: slow work that precedes the first step, as a sentence. */
   readonly notice?: string;

@@ -30,8 +30,14 @@ export function checkInspections(starts: readonly Start[]): readonly CheckResult
     const { host, role, evidence } = start;
     if (evidence.kind === 'known') return [];
     const text = `The ${role} service of ${host.name} could not be inspected: ${evidence.why}.`;
-    return createResultBuilder(chooseMainCheck(start))('unknown', [host.name], text, 'Fix that, then run this again.');
+    const result = createResultBuilder(chooseMainCheck(start));
+    return requireRelease(start, result('unknown', [host.name], text, 'Fix that, then run this again.'));
   });
+}
+
+/** A repair normally waives a failed check. But it cannot install a release that could not be built or downloaded. */
+export function requireRelease({ version }: Pick<Start, 'version'>, result: CheckResult): CheckResult {
+  return version === undefined ? result : { ...result, bindsRepair: true };
 }
 
 /** The check that depends most on the inspection of this start. */
@@ -46,7 +52,7 @@ export function checkImages(scope: Scope, starts: readonly Start[], probes: Host
     if (image === null) return [];
     const existence = checkImage(start, image);
     const version = checkImageVersion(scope, start, image, probes);
-    return version === null ? [existence] : [existence, version];
+    return (version === null ? [existence] : [existence, version]).map((result) => requireRelease(start, result));
   });
 }
 

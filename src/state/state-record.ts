@@ -30,6 +30,8 @@ export interface NodeRecord {
   readonly release?: string | undefined;
   /** The release that an unverified repair, or an upgrade out of turn, has installed. */
   readonly tried?: string | undefined;
+  /** The release on which k3s keeps exiting. */
+  readonly installed?: string | undefined;
   readonly marks: readonly NodeMark[];
 }
 
@@ -68,7 +70,8 @@ function recordNode(facts: Facts, host: HostFacts, hasBlocker: boolean): NodeRec
   const marks = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) =>
     applies ? (mark as NodeMark) : [],
   );
-  return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, marks };
+  const installed = host.current?.installedRelease;
+  return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, installed, marks };
 }
 
 function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {

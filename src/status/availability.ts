@@ -97,7 +97,7 @@ function explainFailingServers(
   const running = ownHosts.filter((host) => host.isUp('server'));
   if (running.length === 0) return blockers;
   const although = quorum ? ', although etcd has a leader' : '';
-  const hints = quorum ? '' : suggestFailedUpgrade(running) + suggestDamagedSqlite(running);
+  const hints = quorum ? '' : suggestFailedUpgrade(facts, running) + suggestDamagedSqlite(running);
   const message = `The Kubernetes API is not ready${although}. ${hints}Fix the errors in the k3s log:`;
   return [error('api-unavailable', namesOf(running), message, ...running.map(readLog))];
 }

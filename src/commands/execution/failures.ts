@@ -1,4 +1,4 @@
-import { byFrontEnd } from '../../messages/option-names.js';
+import { byFrontEnd, commandFor } from '../../messages/option-names.js';
 import { type FleetRoleCommand, quoteCommands, type Switches } from '../../operations/remedy.js';
 import type { RunFailure } from '../../reconcile/executor/ending.js';
 import type { Failure } from '../../report/run-report.js';
@@ -55,13 +55,15 @@ export function toFailure(failure: RunFailure, advice: string): Failure {
     };
   }
   const { step, reason, precedesCancellation = false } = failure;
+  // In an outage, only `upgrade` and the merge that declares a later release install it.
+  const installsInOutage = step.action === 'restart-service' && step.restoresApi && step.replacesFailed;
   return {
     step: `${step.action} ${step.host}`,
     host: step.host,
     reason,
     // A step's name is an imperative, which would read as advice if it began the sentence.
     cause: `${step.isRollback ? "The rollback's step" : 'The step'} "${describeStep(step)}" failed: ${reason}`,
-    fix: advice,
+    fix: installsInOutage ? adviseRetry(commandFor('upgrade')) : advice,
     precedesCancellation,
   };
 }

@@ -40,7 +40,7 @@ export const crashLooping: HostDetector = (facts, host) => {
     ? `. If the log shows a damaged datastore, run ${quoteCommands(rejoin(name))}. To read the log`
     : '';
   // If an upgrade has installed the release, the note on that upgrade has the advice on it.
-  const hint = listTriedReleases(facts, host).length > 0 ? '' : suggestFailedUpgrade([host], host.host.role);
+  const hint = listTriedReleases(facts, host).length > 0 ? '' : suggestFailedUpgrade(facts, [host], host.host.role);
   return referToLog(host, `k3s keeps exiting on ${name}.`, `${hint}Fix the error in its log${ifDamaged}:`);
 };
 

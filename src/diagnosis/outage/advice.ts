@@ -123,7 +123,7 @@ function listVotersWorthStarting(facts: Facts, evidence: StatusEvidence | undefi
 function adviseFixingSqliteServer(facts: Facts): Advice | null {
   const servers = listSqliteServers(facts);
   if (servers.length === 0) return null;
-  const text = `${suggestFailedUpgrade(servers)}${suggestDamagedSqlite(servers)}Fix the error in the k3s log:`;
+  const text = `${suggestFailedUpgrade(facts, servers)}${suggestDamagedSqlite(servers)}Fix the error in the k3s log:`;
   return advise(text, ...servers.map(readLog));
 }
 

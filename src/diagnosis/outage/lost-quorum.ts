@@ -11,7 +11,7 @@ import { estimateMembership, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
-import { isLaterPatchDeclared } from '../../state/upgrade/progress.js';
+import { findOnlyServer, isLaterPatchDeclared } from '../../state/upgrade/progress.js';
 import { listOf } from '../../text/lists.js';
 import { capitalize } from '../../text/sentences.js';
 import { readLog } from '../advice/host-commands.js';
@@ -43,7 +43,7 @@ export function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefi
   if (damaged.length > 0) faults.push(`The etcd database is damaged on ${listOf(damaged)}.`);
   if (crashing.length > 0) faults.push(`k3s keeps exiting on ${listOf(crashing)}.`);
   const fix = chooseFix(facts, evidence, crashing);
-  const advice = { ...fix, text: [...faults, suggestFailedUpgrade(crashing) + fix.text].join(' ') };
+  const advice = { ...fix, text: [...faults, suggestFailedUpgrade(facts, crashing) + fix.text].join(' ') };
   // A SQLite server may be the cluster's, with nothing against it but an identity left over from another cluster.
   const { certain, possible } = estimateMembership(facts);
   const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
@@ -82,12 +82,13 @@ function isOnlyServer(facts: Facts, host: HostFacts): boolean {
  * A sentence to put before the advice on a crash whose upgrade no record shows: a playbook has made it, or the API is
  * down. Without this hint, the operator might try a recovery, which would start the same release.
  */
-export function suggestFailedUpgrade(hosts: readonly HostFacts[], role: Role = 'server'): string {
+export function suggestFailedUpgrade(facts: Facts, hosts: readonly HostFacts[], role: Role = 'server'): string {
   if (!hosts.some((host) => host.service(role)?.isCrashLooping && host.host.k3sVersion !== null)) return '';
-  const forward = hosts.some(isLaterPatchDeclared)
-    ? `install the declared release with ${commandFor('upgrade')}, or `
-    : '';
-  return `If that began with a new k3s release, ${forward}put one back that works on ${listOf(hosts)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
+  const server = hosts.find((host) => host === findOnlyServer(facts) && isLaterPatchDeclared(host));
+  // The server may be back on its old release after a rollback, which only the operator can tell from that version.
+  const suspect = server ? `its present release, ${server.current?.installedRelease}` : 'a new k3s release';
+  const forward = server ? `install the declared release with ${commandFor('upgrade')}, or ` : '';
+  return `If that began with ${suspect}, ${forward}put one back that works on ${listOf(hosts)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
 }
 
 export function listLastResort(unreachable: readonly HostFacts[], rebuild: Advice): readonly RemedyAction[] {

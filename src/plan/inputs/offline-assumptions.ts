@@ -137,7 +137,7 @@ interface Assumptions {
 function assumeHost(
   { host, before }: DesiredHost,
   { isEtcd, isManaged, rollsOut }: Assumptions,
-  { marks }: NodeRecord,
+  { installed, marks }: NodeRecord,
 ): ReachedHost {
   const runningRole = before?.role ?? null;
   const joinUrl = before?.joinUrlFile ?? before?.joinUrl ?? '';
@@ -173,6 +173,7 @@ function assumeHost(
     token: known(true),
     dataDir: host.dataDir,
     obstacle: null,
+    installedRelease: marks.includes('crashing') ? installed : undefined,
   };
 }
 

@@ -8,7 +8,7 @@ import type { BinaryEvidence, BinaryObstacle, HostProbes } from '../../state/obs
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import { compareWithServers } from '../hosts.js';
 import type { Scope } from '../scope.js';
-import { MAX_KUBELET_SKEW, type Start } from '../starts.js';
+import { MAX_KUBELET_SKEW, requireRelease, type Start } from '../starts.js';
 
 /**
  * Checks the binary that each systemd unit will start: the installed one in a restart, and the target in an upgrade.
@@ -66,7 +66,7 @@ function checkTarget(
     // A fault of the release or its download is the same on every host, so the results for it are merged into one.
     const place = obstacle.kind === 'release' || obstacle.kind === 'download' ? '' : ` on ${name}`;
     const evidence = `k3s ${version} cannot be installed${place}: ${obstacle.why}.`;
-    return [result('failure', [name], evidence, describeFix(scope, host, obstacle))];
+    return [requireRelease({ version }, result('failure', [name], evidence, describeFix(scope, host, obstacle)))];
   }
   const passed = result('pass', [name], `k3s ${version} can be installed.`);
   if (staleArchives.length === 0) return [passed];

@@ -85,10 +85,14 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   const verified = await verifyBeforeJoining(facts, step, clients);
   if (!verified.ok) return verified;
 
+  let stagingError: string | null | undefined;
   if (step.action === 'restart-service' && step.replacesFailed) {
-    // This stages the release on the host. If that fails, the installation says what the host lacks.
+    // This stages the release. The restart is tried even if that fails, because the host may have the release already.
     const progress = (text: string): void => clients.onWait?.(text);
-    await clients.hosts.inspectStart(host.host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
+    const request = { step, versions: [step.version ?? ''], builds: true, progress };
+    const start = await clients.hosts.inspectStart(host.host, request, null);
+    const why = start.kind === 'known' ? (start.value.image?.error ?? start.value.binary?.obstacle?.why) : start.why;
+    stagingError = why && `k3s ${step.version} could not be put on ${step.host}: ${why}.`;
   }
 
   // `like` names the host whose configuration the step takes as its template.
@@ -97,7 +101,7 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   observations.delete(step.host);
   const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template ?? null);
   if (result.backup !== undefined) noteBackup(step.host, result.backup, context);
-  if (!result.ok) return result;
+  if (!result.ok) return { ...result, reason: stagingError || result.reason };
 
   if (step.action === 'purge-keys') return verifyKeysAreDeleted(host.host, context);
   if (step.action === 'carry-volumes' && !result.wasIdle) context.notes.push(describeCopiedVolumes(step));

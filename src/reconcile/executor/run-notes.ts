@@ -6,6 +6,7 @@ import { expectsRunningService } from '../../operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '../../plan/notes/after-failure.js';
 import { failedMigrationNotes } from '../../plan/notes/sqlite-migration.js';
 import { demotionNotes } from '../../plan/notes/state-notes.js';
+import { failedBeforeStart } from '../../plan/restart/maintenance/roll-back.js';
 import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
 import { findStoppedHosts } from '../../plan/role-change/rollback.js';
 import { checkForUnschedulablePods } from '../unschedulable-pods.js';
@@ -23,7 +24,7 @@ export async function noteFailureLogs({ view, steps, outcome, notes, options }: 
     const host = facts.host(step.host);
     const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
     const service = host?.service(role)?.name;
-    if (host === undefined || !service) continue;
+    if (host === undefined || !service || failedBeforeStart(view.start.facts, facts, step)) continue;
     // If the operator's command fails while its node is in service, the cause is in the command's own output.
     if (step.action === 'run-command' && host.isInService) continue;
     const lines = await options.hosts.log(host.host, service);

@@ -40,20 +40,22 @@ function isOnProbation(observed: HostObservation): boolean {
   return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;
 }
 
-/** While k3s keeps exiting on the only server, no Node shows its release. So the binary or the image is asked. */
-export async function withInstalledRelease(
+/** While k3s keeps exiting on a host, its Node does not show which release that is. So the binary or image is asked. */
+export async function withInstalledReleases(
   { cluster }: Desired,
   observed: Observation['hosts'],
   hosts: Pick<Hosts, 'inspectStart'>,
 ): Promise<Observation['hosts']> {
-  const [server, ...others] = cluster.hosts.filter(({ role }) => role === 'server');
-  const own = observed.get(server?.name ?? '');
-  if (!server?.k3sVersion || others.length > 0 || own?.kind !== 'reached') return observed;
-  if (!valueOr(own.services, null)?.server.isCrashLooping) return observed;
-  const step = { action: 'restart-service', role: 'server', host: server.name, why: '' } as const;
-  const request = { step, versions: [], builds: false, progress(): void {} };
-  const { image, binary } = valueOr(await hosts.inspectStart(server, request, null), null) ?? {};
-  const version = image?.version ?? binary?.installed;
-  if (version?.kind !== 'known') return observed;
-  return new Map(observed).set(server.name, { ...own, installedRelease: version.value });
+  const inspected = new Map(observed);
+  const inspect = async (host: Host): Promise<void> => {
+    const own = observed.get(host.name);
+    if (!host.k3sVersion || own?.kind !== 'reached' || !valueOr(own.services, null)?.[host.role].isCrashLooping) return;
+    const step = { action: 'restart-service', role: host.role, host: host.name, why: '' } as const;
+    const request = { step, versions: [], builds: false, progress(): void {} };
+    const { image, binary } = valueOr(await hosts.inspectStart(host, request, null), null) ?? {};
+    const version = image?.version ?? binary?.installed;
+    if (version?.kind === 'known') inspected.set(host.name, { ...own, installedRelease: version.value });
+  };
+  await Promise.all(cluster.hosts.map(inspect));
+  return inspected;
 }

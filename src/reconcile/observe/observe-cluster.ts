@@ -10,7 +10,7 @@ import { readAwake } from '../../system/running-time.js';
 import { type Clients, hostLimit } from '../clients.js';
 import { withJoinUrlProbes } from '../join-urls/endpoints.js';
 import { observeMemberActivity } from '../lost-hosts/member-activity.js';
-import { observeUntilStable, withInstalledRelease } from './crash-loops.js';
+import { observeUntilStable, withInstalledReleases } from './crash-loops.js';
 import { type EarlierAnswers, memberListKey, observeServers } from './observe-servers.js';
 import { detectOnlyMembers } from './only-members.js';
 
@@ -82,7 +82,7 @@ async function observeOnce(
   // 3. Ask etcd itself. The first two do so only in an outage, and the third only if a member may be down.
   servers = await withEtcdLeaders(serving, servers, clients.hosts);
   const withMembers = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
-  const inspectedHosts = await withInstalledRelease(desired, withMembers, clients.hosts);
+  const inspectedHosts = await withInstalledReleases(desired, withMembers, clients.hosts);
   const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
 
   // 4. Probe the join URLs that name no server, and those that the servers' certificate may lack.

@@ -51,7 +51,7 @@ export class PreflightGate {
     return this.#checked?.preflight ?? NOT_RUN;
   }
 
-  /** The hosts that must not get their new role, even by a repair or a rollback. */
+  /** The hosts that must not get their new role or release, even by a repair or a rollback. */
   get boundHosts(): readonly string[] {
     return this.latest.results.flatMap(({ effect, bindsRepair, hosts }) =>
       effect === 'blocks' && bindsRepair ? hosts : [],
@@ -100,7 +100,7 @@ export class PreflightGate {
     // The first block without a retryable refusal limits the run to the hosts that are broken at that moment.
     if (this.#repairableHosts === null && !hasRetryableRefusal) this.#repairableHosts = brokenHosts;
 
-    const held = this.boundHosts.filter((name) => wouldChangeRole(scope, next.steps, name));
+    const held = this.boundHosts.filter((name) => wouldChangeRoleOrRelease(scope, next.steps, name));
     const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !held.includes(name));
     return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
   }
@@ -121,9 +121,10 @@ function listDrainedReplacements({ facts, joining }: Scope): readonly string[] {
 }
 
 /** A host whose repair is bound may still be fenced and stopped, but neither leaves etcd nor gets its new role. */
-function wouldChangeRole({ facts }: Scope, steps: readonly Step[], name: string): boolean {
+function wouldChangeRoleOrRelease(scope: Scope, steps: readonly Step[], name: string): boolean {
   const isPrepared = steps.some(({ action, host }) => action === 'prepare-service' && host === name);
-  return isPrepared || facts.host(name)?.isMember === true;
+  const isUpgraded = scope.steps.some((step) => step.host === name && 'version' in step && step.version);
+  return isPrepared || isUpgraded || scope.facts.host(name)?.isMember === true;
 }
 
 function blocksAnyOf({ results }: Preflight, names: readonly string[]): boolean {

@@ -361,8 +361,8 @@ export interface ReachedHost {
    * Compose: the server container runs the Headscale control server of the cluster's own mesh VPN, which stops with it.
    */
   readonly hostsHeadscale?: boolean;
-  /** The release of the k3s binary or image. Set only for an only server on which k3s keeps exiting. */
-  readonly installedRelease?: string;
+  /** The release of the k3s binary or image. Set only while k3s keeps exiting. */
+  readonly installedRelease?: string | undefined;
 }
 
 export type HostObservation = ReachedHost | Unreachable;

@@ -43,6 +43,17 @@ export function runsNewerVersion(host: HostFacts): boolean {
   return !host.entry.leaving && isOlderThan(host.declaredVersion, host.nodeVersion);
 }
 
+/** The server of a cluster that declares no other. */
+export function findOnlyServer(facts: Facts): HostFacts | undefined {
+  const [server, ...others] = facts.state.desired.cluster.hosts.filter(({ role }) => role === 'server');
+  return others.length === 0 ? facts.host(server?.name ?? '') : undefined;
+}
+
+/** Whether k3s keeps exiting on the host, and is seen to have another release there than this one. */
+export function exitsOnOtherRelease({ current }: HostFacts, release: string): boolean {
+  return versionsDiffer(current?.installedRelease ?? release, release);
+}
+
 /** An only server that is down has a later patch release declared, and could go back from that in place. */
 export function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }: HostFacts): boolean {
   const installed = current?.installedRelease ?? '';
@@ -119,7 +130,8 @@ export function listTriedReleases(facts: Facts, host: HostFacts): readonly strin
 export function findUnstartedRelease(facts: Facts, host: HostFacts): string | null {
   if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping) return null;
   if (currentMaintenance(facts)?.finished.includes(host.name) && !host.isCordonedByUs) return null;
-  return listTriedReleases(facts, host).findLast((each) => versionsDiffer(each, host.nodeVersion)) ?? null;
+  const installed = listTriedReleases(facts, host).filter((each) => !exitsOnOtherRelease(host, each));
+  return installed.findLast((each) => versionsDiffer(each, host.nodeVersion)) ?? null;
 }
 
 /** Whether k3s is seen not to work on the host. A slow API server, or a broken kubectl, leaves that unknown. */

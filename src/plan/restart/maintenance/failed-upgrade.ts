@@ -16,6 +16,7 @@ import {
   declareAgain,
   declareAgainFor,
   describeApplyAfterEdit,
+  describeFaultOfHost,
   describeRestore,
   describeTakingAllBack,
   describeWayBack,
@@ -52,10 +53,12 @@ export function withFailedUpgrade(
   const wayBack = needsHands
     ? adviseOnOnlyServer(host, previous, restore)
     : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
+  const fault = describeFaultOfHost(host, upgrade.release, previous);
+  const choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
   const notes: Note[] = isApiUp
     ? []
-    : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: MANUAL }];
-  const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices: [retry, wayBack] as const };
+    : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: MANUAL }];
+  const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices };
   return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 

@@ -1,4 +1,4 @@
-import { isOlderThan, minorReleaseOf, oldestOf } from '../../../fleet/k3s-version.js';
+import { isOlderThan, minorReleaseOf, oldestOf, versionsDiffer } from '../../../fleet/k3s-version.js';
 import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { toolOf } from '../../../fleet/tools/tools.js';
 import { BACKUPS, mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
@@ -33,6 +33,7 @@ import { formatList, namesOf } from '../../../text/lists.js';
 import { formatAge, formatTime } from '../../../text/time.js';
 import { hostBlocker } from '../../rules/host-blockers.js';
 import { checkRole } from '../node-restart-checks.js';
+import { isSafeToRollBack } from './roll-back.js';
 import { listUnfinishedHosts } from './select-hosts.js';
 
 // The advice on giving up a k3s release whose upgrade has not finished. It names the way that loses least:
@@ -81,6 +82,27 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
   const isLimitedToAgents = !affected.some((host) => host.hasServer) && targetVersionOf(failed) !== '';
   if (first && isLimitedToAgents) return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
   return describeTakingAllBack(facts, upgrade, failed, previous);
+}
+
+/**
+ * A sentence in place of the way back, if k3s keeps exiting on the `previous` release too. Null after a new minor
+ * release, which may have converted the datastore, and so be the cause all the same.
+ */
+export function describeFaultOfHost(host: HostFacts, release: string, previous: string | null): string | null {
+  if (previous === null || versionsDiffer(host.current?.installedRelease ?? release, previous)) return null;
+  if (!isSafeToRollBack(host, { release, before: { version: previous } })) return null;
+  return `k3s exits on ${previous} too, so the fault is probably on ${host.name}, and not in the new release.`;
+}
+
+/** The same for the node at which the recorded upgrade has stopped. */
+export function findFaultOfHost(facts: Facts): string | null {
+  const [record, failed] = [currentMaintenance(facts), findFailedNode(facts)];
+  if (!record || !failed) return null;
+  return describeFaultOfHost(
+    failed,
+    listReleases(record.target).at(-1) ?? '',
+    findPreviousVersion(facts, record, failed),
+  );
 }
 
 /** The release that the failed node returns to; null if the record has none that is older than the upgrade's. */

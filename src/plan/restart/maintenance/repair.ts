@@ -7,7 +7,9 @@ import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
 import { runOf } from '../../../state/run-kind.js';
 import {
+  exitsOnOtherRelease,
   findFailedNode,
+  findOnlyServer,
   isHalted,
   isLaterPatchDeclared,
   isOperatorsUpgrade,
@@ -64,7 +66,9 @@ function hasOtherRelease(facts: Facts, host: HostFacts): boolean {
   // A run may be killed on its way back, so the node's previous release can be installed any number of times.
   const previous = stateBeforeRestart(facts, host).version ?? '';
   if (!versionsDiffer(declared, previous)) return tried.some((each) => versionsDiffer(each, declared));
-  return !isHalted(facts, declared) && tried.every((each) => versionsDiffer(each, declared));
+  // The annotation names a release before its restart, which may then have failed to install it.
+  const isUntried = exitsOnOtherRelease(host, declared) || tried.every((each) => versionsDiffer(each, declared));
+  return isUntried && !isHalted(facts, declared);
 }
 
 /** Why the node may not get its declared release. Going back is safe unless a datastore has to be restored. */
@@ -98,7 +102,7 @@ export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | nul
  * than it has, but a newer one only from `upgrade` or the merge that declares it. `blocked` is the plan otherwise.
  */
 export function planRepairInOutage(facts: Facts, blocked: NextSteps): NextSteps | null {
-  const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
+  const host = findOnlyServer(facts);
   const [installed, version] = [host?.current?.installedRelease, host && targetVersionOf(host)];
   const request = facts.state.intent.maintenance;
   const isUpgrade = isOperatorsUpgrade(facts) && !request?.usesCommand && !request?.abandons;

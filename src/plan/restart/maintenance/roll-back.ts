@@ -6,7 +6,7 @@ import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { findFailedNode } from '../../../state/upgrade/progress.js';
+import { exitsOnOtherRelease, findFailedNode } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { batch, type NextSteps, stop } from '../../host-plan.js';
 import type { PlannedStep } from '../../planned-step.js';
@@ -29,12 +29,22 @@ export function findUnfinishedUpgrade(start: Facts, now: Facts, steps: readonly 
   // Only the operator knows whether their command can install an older release.
   if (!last || !('version' in last) || !last.version || !host || start.state.intent.maintenance?.usesCommand)
     return null;
+  if (failedBeforeStart(start, now, last)) return null;
   if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done')) return null;
   // If an earlier attempt has left the node down or on this very release, the record has what it ran before that.
   const running = host.isInService ? host.node?.version : null;
   const recorded = stateBeforeRestart(start, host);
   const before = running && isOlderThan(running, last.version) ? { ...recorded, version: running } : recorded;
   return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
+}
+
+/** Whether an upgrade's restart has failed before k3s could start with its release, which is then not at fault. */
+export function failedBeforeStart(start: Facts, now: Facts, step: PlannedStep): boolean {
+  const host = now.host(step.host);
+  if (step.action !== 'restart-service' || step.state !== 'failed' || !step.version || !host) return false;
+  if (host.keepsExiting) return exitsOnOtherRelease(host, step.version);
+  const service = host.service(step.role);
+  return service?.state === 'running' && service.instance === start.host(step.host)?.service(step.role)?.instance;
 }
 
 /** Whether the run has failed on the upgrade's node because of the release. `start` is the state before that run. */
@@ -46,7 +56,8 @@ export function hasReleaseFailed(start: Facts, upgrade: NodeUpgrade, failedHosts
 }
 
 /** A new minor release of Kubernetes or etcd may have converted a server's datastore before it exited. */
-export function isSafeToRollBack(host: HostFacts, { release, before: { version = '' } }: NodeUpgrade): boolean {
+export function isSafeToRollBack(host: HostFacts, upgrade: Pick<NodeUpgrade, 'release' | 'before'>): boolean {
+  const [release, version] = [upgrade.release, upgrade.before.version ?? ''];
   if (!isOlderThan(version, release)) return false;
   return host.host.role === 'agent' || mayGoBackInPlace(release, version, !host.isOnSqlite);
 }

@@ -34,6 +34,7 @@ import {
   adviseGoingBack,
   adviseKeepingRelease,
   describeWayBack,
+  findFaultOfHost,
   findServerNeedingRestore,
   type RecordAdvice,
   unstartedReleaseNote,
@@ -83,6 +84,8 @@ export function describeUnfinished(
   if (activeHost?.isCordonedByUs) sentences.push(`${activeHost.name} is cordoned.`);
   else if (active !== null && target !== null)
     sentences.push(`The new release has not been verified on ${active.host}.`);
+  const fault = findFaultOfHost(facts);
+  if (fault !== null) sentences.push(fault);
   const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
   const { text, remedy } = adviseOnRecord(facts, record, request);
   if (snapshot !== null && !text.includes(snapshot))
@@ -113,6 +116,7 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
   // A run that is refused because of the record is another one, which the operator may prefer to the recorded one.
   if (!hasUpgradeFailed(facts) || request !== undefined)
     sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
+  else if (findFaultOfHost(facts) !== null) sentences.push(`${wayOn}.`);
   else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, resume(record))}`);
   const remedy = orAbandon(record, record.usesCommand ? MANUAL : remedyOf(resume(record)));
   return { text: sentences.join(' '), remedy };
@@ -120,8 +124,9 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
 
 /** The inventory no longer declares the versions of the recorded upgrade, but `declared`. */
 function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: string): RecordAdvice {
+  const lead = findFaultOfHost(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
   if (retargetsRecord(facts, record, record))
-    return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
+    return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. ${lead}`);
   const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
   if (!hasUpgradeFailed(facts) || record.usesCommand)
     return {

@@ -144,6 +144,7 @@ const SHOWN_FIELDS: readonly FieldOf<Step>[] = [
   'snapshot',
   'waits',
   'keepsPods',
+  'keepsBlocked',
   'stopsPods',
   'isIdle',
   'ifUnready',

@@ -9,6 +9,8 @@ type Outcome =
       readonly ok: true;
       /** Set if the step found nothing to work on, so that a report does not describe its effect. */
       readonly wasIdle?: true;
+      /** The pods that a drain has left on its node, each with the reason. */
+      readonly keptPods?: readonly string[];
     }
   | {
       readonly ok: false;

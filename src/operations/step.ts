@@ -224,6 +224,10 @@ interface Drain {
   readonly stopsApi?: true;
   /** Set for the restart of a cluster's only node, if its pods outlive the restart. Nothing is evicted. */
   readonly keepsPods?: true;
+  /** Set if pods outlive the restart, unless it brings a new minor release. A pod that its budget blocks then stays. */
+  readonly keepsBlocked?: true;
+  /** Set for such a restart if it installs a patch release. A pod that no other node admits then stays too. */
+  readonly keepsTied?: true;
   /**
    * Set for the restart of the only server under systemd, or if the operator ignores the check `cluster-dns`. The
    * node's DNS pods are neither handed over to another node nor evicted.

@@ -52,7 +52,7 @@ export interface CheckResult extends Pick<Diagnostic<CheckCode>, 'code' | 'hosts
   readonly evidence: string;
   /** Set if `fix` quotes commands. They become the remedy of the refusal. */
   readonly actions?: readonly RemedyAction[];
-  /** Set if `fix` says how to override the check, because that loses data. The refusal then omits its usual hint. */
+  /** Set if the refusal must omit its usual hint on `ignore-preflight`, because `fix` says how to go on regardless. */
   readonly namesOverride?: true;
   /** Why the Kubernetes API gave no evidence. One failed query can affect many checks, so reports give it only once. */
   readonly apiError?: string;

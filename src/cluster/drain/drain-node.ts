@@ -5,14 +5,14 @@
 // 3. Record how ready its workloads are (baseline.ts).
 // 4. Start a DNS pod on another node, if this node has the only ready one (dns.ts).
 // 5. Wait for any Helm job on the node.
-// 6. Evict the remaining pods (eviction.ts).
+// 6. Evict the remaining pods (eviction.ts), those that can move first (eviction-order.ts).
 // 7. If the node's API server will stop, wait for the jobs on other nodes that may use it (workflow-pods.ts).
 //
 // Phases 2 to 6 run in rounds, each of which lists the node's pods again. If a runner was scheduled just before the
 // cordon and appears late, for example, the drain returns to phase 2.
 
 import { addAbortListener } from 'node:events';
-import { bareOption, optionToChange } from '../../messages/option-names.js';
+import { bareOption, optionToChange, optionValue } from '../../messages/option-names.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known } from '../../state/observed/known.js';
 import { isDnsPod } from '../../state/pods/dns.js';
@@ -33,14 +33,14 @@ import { API_RETRY_SECONDS, DRAIN_OUTAGE_SECONDS } from '../kubectl/api-outage.j
 import type { Servers } from '../kubectl/failover.js';
 import { formatMinutes } from '../kubectl/poll.js';
 import { runQuery } from '../kubectl/query.js';
-import type { ClusterStep, StepOptions } from '../options.js';
+import type { StepOptions } from '../options.js';
 import { recordBaseline } from '../pods/baseline.js';
 import { admitPods, findPodsBlockedByCordon } from '../pods/blocked-by-cordon.js';
 import { DNS_PODS, DnsHandover, endHandover } from '../pods/dns.js';
-import { podQuery, runnerQuery, selectorError } from '../pods/workloads.js';
+import { observeOtherNodes, podQuery, runnerQuery, selectorError } from '../pods/workloads.js';
 import { adoptCordon, cordon, type NodeState, nodeQuery } from './cordon.js';
-import { Eviction, type EvictionDelay } from './eviction.js';
-import { deleteIdleRunners, describeRunner, observeRunners, type Runner } from './runner-pods.js';
+import { type DrainMode, Eviction, type EvictionDelay } from './eviction.js';
+import { adviseOnStuckRunner, deleteIdleRunners, describeRunner, observeRunners, type Runner } from './runner-pods.js';
 import { returnToService } from './uncordon.js';
 import { awaitWorkflowPods } from './workflow-pods.js';
 
@@ -52,9 +52,6 @@ const REGISTER_SECONDS = 60;
 const NOT_READY_SECONDS = 180;
 
 const CANCELLED = failed('The run was cancelled during the drain.');
-
-/** The step's flags select the phases. They are explained where `ClusterAction` declares them. */
-type DrainMode = Extract<ClusterStep, { readonly action: 'drain' }>;
 
 /**
  * Cordons the node, optionally waits for its runner jobs, and evicts its pods. After a failure or a cancellation the
@@ -82,7 +79,8 @@ export async function drain(
 
   const empty = async (): Promise<StepResult> => {
     const emptied = await new NodeDrain(servers, node, mode, options).run();
-    return emptied.ok && mode.stopsApi ? awaitWorkflowPods(servers, node, options) : emptied;
+    const awaited = emptied.ok && mode.stopsApi ? await awaitWorkflowPods(servers, node, options) : OK;
+    return awaited.ok ? emptied : awaited;
   };
   // The cordon is awaited even after a cancellation, so that it cannot overtake the uncordon.
   const cordoned = state.cordon === 'none' && !signal.aborted ? await cordon(servers, node, options.run) : OK;
@@ -232,7 +230,7 @@ class NodeDrain {
     const details = describeRunnerWait(runners, pending, state);
     if (waited >= drainTimeoutSeconds) {
       return failed(
-        `${this.#node} still had ${count} after ${formatMinutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${optionToChange('drain-timeout')}.`,
+        `${this.#node} still had ${count} after ${formatMinutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${optionToChange('drain-timeout')}. ${adviseOnStuckRunner(runners)}`,
       );
     }
     this.#report(`Waiting for ${count} on ${this.#node} (${formatMinutes(waited)}): ${details}`, drainTimeoutSeconds);
@@ -285,14 +283,25 @@ class NodeDrain {
 
   async #evict(pods: readonly Pod[], { ready }: NodeState): Promise<Round> {
     const { clock, signal, stepTimeoutSeconds } = this.#options;
-    this.#eviction ??= new Eviction(this.#servers, pods, this.#options);
+    if (this.#eviction === null) {
+      if (!pods.some(isEvictable)) return OK;
+      const otherNodes = await observeOtherNodes(this.#servers, this.#node);
+      if (otherNodes.kind === 'unknown') return this.#retryListing(otherNodes.why);
+      this.#eviction = new Eviction(this.#servers, pods, this.#mode, otherNodes.value, this.#options);
+    }
     const eviction = this.#eviction;
     const remaining = eviction.remaining(pods);
-    if (remaining.length === 0) return OK;
+    const keptPods = eviction.describeKept(pods);
+    if (remaining.length === 0) return keptPods.length === 0 ? OK : { ok: true, keptPods };
     const delays = (): readonly EvictionDelay[] => eviction.explainDelays(remaining, ready, clock());
     const causes = (): string => listObjects(delays().map(({ pod, cause }) => `${keyOf(pod)} (${cause})`));
     if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
       const fixes = new Set(delays().flatMap(({ fix }) => fix || []));
+      if (delays().some(({ isBlocked }) => isBlocked)) {
+        fixes.add(
+          `Or set ${optionValue('drain', 'none')}, for one run only: it evicts no pod and waits for no runner job, on any node.`,
+        );
+      }
       const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')})`;
       return failed([`${summary}: ${causes()}.`, ...fixes].join(' '));
     }
@@ -300,6 +309,13 @@ class NodeDrain {
     if (await eviction.evict(remaining, signal, report)) return { pauseSeconds: 0 };
     report();
     return { pauseSeconds: EVICTION_POLL_SECONDS };
+  }
+
+  #retryListing(why: string): Round {
+    const reason = `Could not list the nodes and volumes that the pods of ${this.#node} need: ${why}.`;
+    if (this.#since(this.#preparedAt ?? this.#startedAt) >= this.#options.stepTimeoutSeconds) return failed(reason);
+    this.#report(`${reason} Retrying.`);
+    return { pauseSeconds: API_RETRY_SECONDS };
   }
 
   /** In seconds. */

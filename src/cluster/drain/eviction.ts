@@ -1,6 +1,7 @@
 import { optionToChange, optionValue } from '../../messages/option-names.js';
 import { valueOr } from '../../state/observed/known.js';
-import { findBudgets } from '../../state/pods/scheduling.js';
+import { isReleased } from '../../state/pods/dns.js';
+import { findBudgets, type Placement } from '../../state/pods/scheduling.js';
 import {
   type DisruptionBudget,
   isEvictable,
@@ -13,7 +14,9 @@ import { type Clocks, runningTime } from '../../system/running-time.js';
 import type { Servers } from '../kubectl/failover.js';
 import type { KubectlCall } from '../kubectl/kubectl.js';
 import { runQuery } from '../kubectl/query.js';
+import type { ClusterStep } from '../options.js';
 import { BUDGETS } from '../pods/workloads.js';
+import { isLonghornPod, selectDue } from './eviction-order.js';
 
 /** A pod that is this far past its grace period before the eviction starts is not waited for. */
 const STUCK_SECONDS = 60;
@@ -21,12 +24,19 @@ const STUCK_SECONDS = 60;
 const CLEANUP_SECONDS = 15;
 /** Evictions per remote command. It bounds what is still evicted after a cancellation. */
 const BATCH_SIZE = 4;
+/** How long a budget gets to allow an eviction, if the pod may stay. An operator may first fail over, for example. */
+const BLOCKED_SECONDS = 120;
+
+/** The step's flags select the phases of a drain. They are explained where `ClusterAction` declares them. */
+export type DrainMode = Extract<ClusterStep, { readonly action: 'drain' }>;
 
 /** Why a pod is still on the node. `fix` is a sentence, or empty if the pod only waits for others. */
 export interface EvictionDelay {
   readonly pod: Pod;
   readonly cause: string;
   readonly fix: string;
+  /** A budget refuses the eviction. */
+  readonly isBlocked?: true;
 }
 
 /**
@@ -34,9 +44,12 @@ export interface EvictionDelay {
  * cancellation could restore the cordon.
  */
 export class Eviction {
-  /** In running time. */
-  readonly startedAt: number;
+  /** When the pods whose turn it is were first asked to leave, in running time. */
+  startedAt: number;
   readonly #servers: Servers;
+  readonly #mode: DrainMode;
+  readonly #otherNodes: Placement;
+  readonly #clocks: Clocks;
   /**
    * The pods to evict. The set is fixed at the start, because the replacement of a pod that tolerates the cordon can
    * return to the node.
@@ -44,46 +57,63 @@ export class Eviction {
   readonly #uids: ReadonlySet<string>;
   /** The UIDs of the pods whose eviction the API has accepted. */
   readonly #accepted = new Set<string>();
-  /** By UID, why the last eviction of a pod was refused. */
-  readonly #errors = new Map<string, string>();
+  /** By UID, why the last eviction of a pod was refused, and when the first one was. */
+  readonly #errors = new Map<string, { readonly why: string; readonly since: number }>();
+  /** By UID, why a pod is left on the node. */
+  readonly #kept = new Map<string, string>();
   #budgets: readonly DisruptionBudget[] = [];
 
-  constructor(servers: Servers, pods: readonly Pod[], clocks: Clocks) {
+  constructor(servers: Servers, pods: readonly Pod[], mode: DrainMode, otherNodes: Placement, clocks: Clocks) {
     const isStuck = (pod: Pod): boolean => clocks.clock() - Date.parse(pod.deletionTimestamp) > STUCK_SECONDS * 1000;
+    const leaving = pods.filter((pod) => isEvictable(pod) && !isFinished(pod) && !isStuck(pod));
     this.startedAt = runningTime(clocks);
     this.#servers = servers;
-    this.#uids = new Set(
-      pods.filter((pod) => isEvictable(pod) && !isFinished(pod) && !isStuck(pod)).map(({ uid }) => uid),
-    );
+    this.#mode = mode;
+    this.#otherNodes = otherNodes;
+    this.#clocks = clocks;
+    this.#uids = new Set(leaving.map(({ uid }) => uid));
+    // A released DNS pod has its replacement already.
+    const isTied = (pod: Pod): boolean => !otherNodes.admits(pod) && !isTerminating(pod) && !isReleased(pod);
+    for (const pod of mode.keepsTied ? leaving.filter(isTied) : []) this.#kept.set(pod.uid, 'fits no other node');
   }
 
   /** A finished pod is awaited only while the kubelet unmounts its volumes. A finalizer can keep it indefinitely. */
   remaining(pods: readonly Pod[]): readonly Pod[] {
     const isDone = (pod: Pod): boolean => isFinished(pod) && (!isTerminating(pod) || pod.finalizers.length > 0);
-    return pods.filter((pod) => this.#uids.has(pod.uid) && !isDone(pod));
+    return pods.filter((pod) => this.#uids.has(pod.uid) && !isDone(pod) && !this.#kept.has(pod.uid));
+  }
+
+  /** Those of `pods` that are left on the node, each with the reason. */
+  describeKept(pods: readonly Pod[]): readonly string[] {
+    return pods.filter(({ uid }) => this.#kept.has(uid)).map((pod) => `${keyOf(pod)} (${this.#kept.get(pod.uid)})`);
   }
 
   /** Requests the evictions that are due. Returns whether any was accepted. `onError` is called after a refusal. */
   async evict(pods: readonly Pod[], signal: AbortSignal, onError: () => void): Promise<boolean> {
-    const waiting = pods.filter((pod) => !this.#isLeaving(pod));
-    if (waiting.length === 0) return false;
+    if (pods.every((pod) => this.#isLeaving(pod))) return false;
     this.#budgets = valueOr(await runQuery(this.#servers, BUDGETS), this.#budgets);
-    const first = waiting.filter((pod) => !this.#goesLast(pod));
-    // Pods with a PodDisruptionBudget go first, so that a refusal is reported early on a full node.
-    const budgetCount = (pod: Pod): number => findBudgets(pod, this.#budgets).length;
-    const due = (first.length > 0 ? first : waiting).toSorted((a, b) => budgetCount(b) - budgetCount(a));
+    const due = selectDue(pods, this.#budgets, this.#otherNodes).filter((pod) => !this.#isLeaving(pod));
+    const now = runningTime(this.#clocks);
+    if (due.some(({ uid }) => !this.#errors.has(uid))) this.startedAt = now;
     for (let start = 0; start < due.length && !signal.aborted; start += BATCH_SIZE) {
       const batch = due.slice(start, start + BATCH_SIZE);
       const results = await this.#servers.run(batch.map(evictionCall));
       const errorsBefore = this.#errors.size;
-      for (const [index, { uid }] of batch.entries()) {
+      for (const [index, pod] of batch.entries()) {
         const result = results[index];
-        if (result?.kind === 'ok') this.#accepted.add(uid);
-        else this.#errors.set(uid, result?.why ?? 'the request was not sent');
+        if (result?.kind === 'ok') this.#accepted.add(pod.uid);
+        else this.#noteRefusal(pod, result?.why ?? 'the request was not sent', now);
       }
       if (this.#errors.size > errorsBefore) onError();
     }
     return due.some(({ uid }) => this.#accepted.has(uid));
+  }
+
+  #noteRefusal(pod: Pod, why: string, now: number): void {
+    const since = this.#errors.get(pod.uid)?.since ?? now;
+    this.#errors.set(pod.uid, { why, since });
+    if (this.#mode.keepsBlocked && isBudgetError(why) && now - since >= BLOCKED_SECONDS * 1000)
+      this.#kept.set(pod.uid, this.#explainRefusal(pod).cause);
   }
 
   /** Says why each pod is still on the node: first the refused evictions, then the terminating pods, then the rest. */
@@ -101,29 +131,26 @@ export class Eviction {
     return isTerminating(pod) || this.#accepted.has(pod.uid);
   }
 
-  /**
-   * Evicting a bare pod or a Job's pod cannot be undone, so it waits until no other eviction is refused. A pod with a
-   * volume does not wait, because a storage operator may release its own budget only once the volume is detached.
-   */
-  #goesLast(pod: Pod): boolean {
-    const isIrreplaceable = pod.controller === null || pod.controller.kind === 'Job';
-    const hasVolumes = pod.claims.length + pod.ephemeralClaims.length > 0;
-    return isIrreplaceable && !hasVolumes && findBudgets(pod, this.#budgets).length === 0;
-  }
-
   #explainRefusal(pod: Pod): EvictionDelay {
-    const error = this.#errors.get(pod.uid);
+    const error = this.#errors.get(pod.uid)?.why;
     if (error === undefined) return { pod, cause: 'not evicted yet', fix: '' };
-    const budgets = findBudgets(pod, this.#budgets).map(keyOf);
-    if (budgets.length === 0 || !/disruption ?budget/i.test(error)) {
+    const budgets = findBudgets(pod, this.#budgets);
+    if (budgets.length === 0 || !isBudgetError(error)) {
       return { pod, cause: `eviction failed: ${error}`, fix: 'Resolve the eviction error, or delete the pod.' };
     }
-    const fix =
-      budgets.length > 1
-        ? 'Make only one budget select the pod.'
-        : 'Add a replica, relax the budget or delete the pod.';
-    return { pod, cause: `blocked by PodDisruptionBudget ${budgets.join(' and ')}`, fix };
+    const cause = `blocked by PodDisruptionBudget ${budgets.map(keyOf).join(' and ')}`;
+    return { pod, cause, fix: adviseOnBudgets(pod, budgets), isBlocked: true };
   }
+}
+
+const isBudgetError = (why: string): boolean => /disruption ?budget/i.test(why);
+
+function adviseOnBudgets(pod: Pod, [budget, ...others]: readonly DisruptionBudget[]): string {
+  if (others.length > 0) return 'Make only one budget select the pod.';
+  // Longhorn sets no owner on its budgets, each of which protects one of its own workloads.
+  const owner = budget?.owner ?? (isLonghornPod(pod) ? pod.controller : null);
+  if (owner === null) return 'Add a replica or relax the budget.';
+  return `That budget belongs to ${owner.kind} ${keyOf({ ...pod, name: owner.name })}, whose operator would undo an edit, so add a replica or turn the budget off in that operator's settings.`;
 }
 
 function explainTermination(pod: Pod, isNodeReady: boolean, now: number): EvictionDelay {

@@ -3,6 +3,7 @@
 
 import { valueOr } from '../../state/observed/known.js';
 import { isWorkflowPod, keyOf, type Pod } from '../../state/pods/workloads.js';
+import { quoteWords } from '../../text/quoting.js';
 import type { Servers } from '../kubectl/failover.js';
 import type { KubectlCall } from '../kubectl/kubectl.js';
 import { query, runQuery } from '../kubectl/query.js';
@@ -48,6 +49,15 @@ export async function observeRunners(servers: Servers, pods: readonly Pod[]): Pr
 
 export function describeRunner({ pod, state }: Runner): string {
   return `${keyOf(pod)} (${DESCRIPTIONS[state]})`;
+}
+
+/** Actions Runner Controller can miss the end of a job. Its runner then counts as busy, and no wait helps. */
+export function adviseOnStuckRunner(runners: readonly Runner[]): string {
+  const stuck = runners.find(({ state }) => ['busy', 'workflow', 'unknown'].includes(state));
+  if (stuck === undefined) return 'If GitHub shows no job there, check the log of Actions Runner Controller.';
+  const { namespace, name } = stuck.pod;
+  const command = quoteWords('kubectl', 'delete', stuck.state === 'busy' ? RESOURCE : 'pod', name, '-n', namespace);
+  return `If GitHub shows no job on ${name}, it is stuck: run ${command}.`;
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { type Known, known, valueOr } from '../../state/observed/known.js';
 import { DNS_SELECTOR, isDnsPod } from '../../state/pods/dns.js';
+import { Placement } from '../../state/pods/scheduling.js';
 import {
   type Controller,
   type DisruptionBudget,
@@ -137,7 +138,7 @@ export const BUDGETS: Query<DisruptionBudget> = query(
     selector: json(selector, null),
     disruptionsAllowed: Number(allowed),
     slack: Number.parseInt(expected, 10) - Number.parseInt(desired, 10),
-    hasOwner: owners !== '',
+    owner: json<readonly Controller[]>(owners, [])[0] ?? null,
   }),
 );
 
@@ -180,6 +181,27 @@ const VOLUMES: Query<Volume> = query(
     path: hostPath || localPath,
   }),
 );
+
+/** The nodes other than `node`, with the pods that they have now. */
+export async function observeOtherNodes(kubectl: Kubectl, node: string): Promise<Known<Placement>> {
+  const all = podQuery();
+  const lists = combine({ Pod: all, Node: NODES, PersistentVolume: VOLUMES });
+  const [listed] = await kubectl.run([lists]);
+  const pods = all.parse(lists.resultFor('Pod', listed));
+  const nodes = NODES.parse(lists.resultFor('Node', listed));
+  const volumes = VOLUMES.parse(lists.resultFor('PersistentVolume', listed));
+  if (pods.kind === 'unknown') return pods;
+  if (nodes.kind === 'unknown') return nodes;
+  if (volumes.kind === 'unknown') return volumes;
+  const others = nodes.value.filter(({ name }) => name !== node);
+  return known(
+    new Placement(
+      others,
+      pods.value.filter((pod) => !isFinished(pod)),
+      volumes.value,
+    ),
+  );
+}
 
 /** Each argument is a space-separated list of quantities to add up. */
 function sumResources(cpu: string, memory: string): Resources {

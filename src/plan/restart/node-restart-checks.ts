@@ -16,6 +16,7 @@ import { currentMaintenance } from '../../state/restart/maintenance-progress.js'
 import { ignoresCheck } from '../../state/restart/overridable-checks.js';
 import { runsVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
 import { namesOf } from '../../text/lists.js';
+import { quoteWords } from '../../text/quoting.js';
 import { requireNoServerOut } from '../rules/drain.js';
 import { checkVoterRestart } from '../rules/etcd-membership.js';
 import { disruptionBlocker, hostBlocker } from '../rules/host-blockers.js';
@@ -111,7 +112,7 @@ export function checkOtherServersUncordoned(facts: Facts, host: HostFacts): read
     (each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs,
   );
   if (other === undefined) return [];
-  const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${formatIgnoreOption('cordoned-server')}: the cordon stays.`;
+  const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or lift a leftover cordon with ${quoteWords('kubectl', 'uncordon', other.host.nodeName ?? other.name)}. Then run this again. If you keep it cordoned on purpose, add ${formatIgnoreOption('cordoned-server')}: the cordon stays.`;
   return refuse('cordoned-server', host, message);
 }
 

@@ -1,4 +1,4 @@
-import { isOlderThan } from '../../fleet/k3s-version.js';
+import { isOlderThan, minorReleaseOf } from '../../fleet/k3s-version.js';
 import type { NodeBeforeRestart } from '../../operations/restart-record.js';
 import type { ClusterAction, StepAction } from '../../operations/step.js';
 import { listTakenOutHosts } from '../../state/drain.js';
@@ -77,10 +77,16 @@ function buildDrain({ members, hosts }: Facts, { host, action }: NodeRestart): C
   if (!podsOutliveRestart) return host.drainAction;
   // On the only node, an eviction would stop the pods for nothing.
   if (members.nodes?.size === 1) return { ...host.drainAction, keepsPods: true };
+  // Kubernetes requires an empty node for a new minor release of the kubelet. A plain restart evicts every pod that it
+  // can, because the operator may want new pods, as after a migration from SQLite.
+  let drain = host.drainAction;
+  if (action.version === undefined) drain = { ...drain, keepsBlocked: true };
+  else if (minorReleaseOf(action.version) === minorReleaseOf(host.nodeVersion))
+    drain = { ...drain, keepsBlocked: true, keepsTied: true };
   // The only server keeps its DNS pod. While the API is down, a new DNS pod that failed could not start again, and a
   // node that had missed the pod's move could not learn of it.
   const isOnlyServer = hosts.every((each) => each.isUp('server') === (each === host));
-  return isOnlyServer ? { ...host.drainAction, keepsDns: true } : host.drainAction;
+  return isOnlyServer ? { ...drain, keepsDns: true } : drain;
 }
 
 /**

@@ -33,6 +33,7 @@ export function checkBudgets(disruption: Disruption): readonly NodeResult[] {
   if (pods.kind === 'unknown') return reportUnread('pods', pods, { isRequired: false });
   if (budgets.kind === 'unknown') return reportUnread('PodDisruptionBudgets', budgets, { isRequired: false });
   const blocked = findBlockedPods(disruption, budgets.value);
+  if (disruption.keepsBlocked) return reportKeptPods(disruption, blocked);
   return [
     ...reportPermanentBlocks(disruption, blocked),
     ...reportDeadReplicas(disruption, blocked),
@@ -64,6 +65,17 @@ function findBlockedPods(disruption: Disruption, budgets: readonly DisruptionBud
   return blocked;
 }
 
+function reportKeptPods({ node, keptTiedPods }: Disruption, blocked: BlockedPods): readonly NodeResult[] {
+  const kept = [
+    ...blocked.permanently.map(({ pod, cause }) => `${pod} (${cause})`),
+    ...blocked.byDeadReplicas.keys(),
+    ...blocked.forNow,
+    ...keptTiedPods.map((pod) => `${keyOf(pod)} (fits no other node)`),
+  ];
+  const evidence = `Unless they can leave by then, these pods keep running on ${node}: ${listObjects(kept)}.`;
+  return kept.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
+}
+
 function reportPermanentBlocks({ node, isRemoved }: Disruption, { permanently }: BlockedPods): readonly NodeResult[] {
   const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
   const effectOfNoDrain = isRemoved
@@ -74,7 +86,7 @@ function reportPermanentBlocks({ node, isRemoved }: Disruption, { permanently }:
     byCause.map(([cause, group]) => `${listObjects(group.map(({ pod }) => pod))} (${cause})`),
     'Relax the budget until all these pods can be down at once. If the budget sets minAvailable, you can add ' +
       `replicas on other nodes instead. Or set ${optionValue('drain', 'none')}, which ${effectOfNoDrain}.`,
-  );
+  ).map((failure) => ({ ...failure, namesOverride: true }));
 }
 
 function reportDeadReplicas({ node }: Disruption, { byDeadReplicas }: BlockedPods): readonly NodeResult[] {
@@ -101,7 +113,7 @@ function explainPermanentBlock(pod: Pod, budget: DisruptionBudget, disruption: D
   // selects. A block is therefore certain only for a budget without an owner that covers all replicas of a workload.
   const replicas = clusterPods.filter((each) => haveSameController(each, pod));
   const coversAllReplicas = replicas.every((each) => covers(budget, each) || each.phase === 'Pending');
-  if (budget.hasOwner || !isReplica(pod) || !coversAllReplicas) return null;
+  if (budget.owner !== null || !isReplica(pod) || !coversAllReplicas) return null;
   if (budget.slack <= 0) return 'requires every replica';
 
   // Once the replicas that fit no other node have used up the budget, no further pod can leave.
@@ -130,7 +142,7 @@ function listStuckReplicas(pod: Pod, budget: DisruptionBudget, disruption: Disru
  */
 function listBlockingDeadReplicas(pod: Pod, budget: DisruptionBudget, disruption: Disruption): readonly Pod[] {
   const { clusterPods, otherNodes, deadNodes = [] } = disruption;
-  if (!pod.ready || budget.hasOwner || deadNodes.length === 0) return [];
+  if (!pod.ready || budget.owner !== null || deadNodes.length === 0) return [];
   const staysDown = (each: Pod): boolean =>
     each.controller?.kind === 'StatefulSet' || (isReplica(each) && !isTerminating(each) && !otherNodes.admits(each));
   const dead = clusterPods.filter((each) => deadNodes.includes(each.node) && covers(budget, each) && staysDown(each));

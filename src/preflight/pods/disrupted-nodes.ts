@@ -48,6 +48,8 @@ export function listDisruptedNodes(
       node: host.host.nodeName ?? host.name,
       isDrained: plan.has(host, 'drain'),
       keepsPods: ownSteps.some((step) => 'keepsPods' in step),
+      keepsBlocked: ownSteps.some((step) => 'keepsBlocked' in step),
+      keepsTied: ownSteps.some((step) => 'keepsTied' in step),
       keepsDns: ownSteps.some((step) => 'keepsDns' in step),
       podsSurvive: host.runsUnderSystemd && !endsPods,
       upgradesServer: host.desiredRole === 'server' && ownSteps.some(startsNewRelease),

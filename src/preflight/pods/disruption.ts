@@ -27,6 +27,8 @@ export interface Disruption extends DisruptedNode {
   readonly otherNodes: Placement;
   /** The cluster's ready DNS pods, if all are on this node and stay there. Otherwise empty. */
   readonly keptDnsPods: readonly Pod[];
+  /** The pods that the drain leaves in place because no other node admits them. */
+  readonly keptTiedPods: readonly Pod[];
 }
 
 export function buildDisruptions(
@@ -52,9 +54,11 @@ export function buildDisruptions(
     const ownPods = clusterPods.filter((pod) => pod.node === target.node && isEvictable(pod) && !isTerminating(pod));
     // A drain lets runner pods and k3s's Helm jobs finish instead of evicting them.
     const isLeftToFinish = (pod: Pod): boolean => isRunner(pod) || (target.isDrained && isRunningHelm(pod));
-    const evictedPods = ownPods.filter((pod) => !isLeftToFinish(pod) && !isReleased(pod) && !keptDnsPods.includes(pod));
-    const runnerPods = ownPods.filter(isRunner);
-    return { ...target, workloads, removedNodes, clusterPods, runnerPods, evictedPods, otherNodes, keptDnsPods };
+    const affected = ownPods.filter((pod) => !isLeftToFinish(pod) && !isReleased(pod) && !keptDnsPods.includes(pod));
+    const keptTiedPods = affected.filter((pod) => target.keepsTied && !otherNodes.admits(pod));
+    const evictedPods = affected.filter((pod) => !keptTiedPods.includes(pod));
+    const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptTiedPods };
+    return { ...target, ...pods, workloads, removedNodes, otherNodes };
   });
 }
 

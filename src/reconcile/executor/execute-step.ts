@@ -16,6 +16,7 @@ import { describeUndo, isAboutToRewind } from '../../plan/recovery/rewind.js';
 import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { recoveryFilesOf } from '../../state/observed/host.js';
+import { listObjects } from '../../state/pods/workloads.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { canGoBackFromNow, recordedWayBack } from '../../state/upgrade/way-back.js';
 import { RETIRED_STORAGE } from '../../state/volumes.js';
@@ -150,6 +151,10 @@ async function executeThroughApi(step: ClusterStep, host: HostFacts, context: St
   const through = apiServersFor(facts, step.host);
   const watched = watchedServers(facts, step).map((server) => server.host);
   const result = await clients.cluster.executeStep(through, step, host.host.nodeName, watched);
+  if (result.ok && result.keptPods !== undefined) {
+    const message = `These pods stayed on ${step.host}, and were not restarted: ${listObjects(result.keptPods)}.`;
+    context.notes.push({ code: 'pods-stayed', message, hosts: [step.host] });
+  }
   if (result.ok || !result.hasTimedOut) return result;
 
   if (step.action === 'await-workloads') return reportUnreadyWorkloads(step, result.reason, context);

@@ -53,7 +53,7 @@ function describeKnownDisruption(plan: ClusterPlan, nothing: string): string {
 
   const sentences: string[] = [];
   if (drained.length > 0) sentences.push(describeDrains(plan));
-  sentences.push(...describeRepetitions(plan));
+  sentences.push(...describeKeptPods(plan), ...describeRepetitions(plan));
   const undrained = restarted.filter((host) => !drained.includes(host));
   if (undrained.length > 0) sentences.push(`k3s restarts on ${formatList(undrained)} without a drain.`);
   sentences.push(describeJobs(interrupted, affected.size));
@@ -77,6 +77,15 @@ function describeStarts(plan: ClusterPlan): string | null {
   const added = listHostsWithGoal(plan, 'add-agent', 'add-server');
   const hosts = plan.impact.started.filter((host) => !added.includes(host));
   return hosts.length === 0 ? null : `k3s is already stopped on ${formatList(hosts)}, and starts again.`;
+}
+
+function describeKeptPods({ steps }: ClusterPlan): readonly string[] {
+  const drains = steps.filter((step) => step.action === 'drain');
+  const keeping = drains.filter(({ keepsBlocked }) => keepsBlocked);
+  if (keeping.length === 0) return [];
+  const where = keeping.length === drains.length ? '' : ` on ${formatList(keeping.map(({ host }) => host))}`;
+  const tied = keeping.some(({ keepsTied }) => keepsTied) ? 'fit no other node, or that ' : '';
+  return [`Pods${where} that ${tied}a disruption budget blocks for two minutes, stay and keep running.`];
 }
 
 /** Names the nodes that are disrupted twice, such as one that is promoted and then restarted by a rollout. */

@@ -145,6 +145,12 @@ export class Placement {
     );
   }
 
+  /** Whether the pod may have a volume that a storage driver attaches, as opposed to a directory of its node. */
+  mayAttachVolume(pod: Pod): boolean {
+    const directories = this.#volumesOf(pod).filter(({ path }) => path !== '');
+    return pod.claims.length + pod.ephemeralClaims.length > directories.length;
+  }
+
   /** Why no node admits the pod, such as `n4 is tainted with role:NoSchedule; no other node has its volume`. */
   explain(pod: Placeable): string {
     if (this.nodes.length === 0) return 'no other node remains';
@@ -162,9 +168,11 @@ export class Placement {
 
   /** Returns `whyNotPlaceable` for this pod, with its volumes looked up once for all nodes. */
   #obstacleFinder(pod: Placeable): (node: SchedulingNode) => string | null {
-    const volumes = this.#volumes.filter(
-      ({ claim }) => claim?.namespace === pod.namespace && pod.claims.includes(claim.name),
-    );
+    const volumes = this.#volumesOf(pod);
     return (node) => whyNotPlaceable(pod, node, this.#residents.get(node.name), volumes);
+  }
+
+  #volumesOf({ namespace, claims }: Placeable): readonly Volume[] {
+    return this.#volumes.filter(({ claim }) => claim?.namespace === namespace && claims.includes(claim.name));
   }
 }

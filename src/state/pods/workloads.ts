@@ -95,8 +95,8 @@ export interface DisruptionBudget extends NamespacedName {
   readonly disruptionsAllowed: number;
   /** How many more pods it covers than it requires. NaN without a status. */
   readonly slack: number;
-  /** An operator owns the budget, and may relax it after a cordon. */
-  readonly hasOwner: boolean;
+  /** The object of the operator that owns the budget. That operator may relax it after a cordon, and undoes edits. */
+  readonly owner: Controller | null;
 }
 
 export interface Volume {
@@ -206,6 +206,9 @@ export interface DisruptedNode {
   readonly isDrained: boolean;
   /** The drain only waits for runner jobs. */
   readonly keepsPods?: boolean;
+  /** The drain leaves in place the pods that a budget blocks, and those that no other node admits. */
+  readonly keepsBlocked?: boolean;
+  readonly keepsTied?: boolean;
   /** The drain leaves the DNS pods in place. */
   readonly keepsDns?: boolean;
   /** The pods that are not evicted keep running, as when only a systemd unit is restarted. */

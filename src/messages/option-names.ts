@@ -97,18 +97,27 @@ type FrontEndName = 'action' | 'cli';
 let frontEnd: FrontEndName = 'action';
 let givenOptions: ((command: string) => string) | undefined;
 let ignoredChecks: readonly string[] = [];
+let isUpgradeOfApply = false;
 
 /** Only the entry point calls this. `optionsFor` returns the operator's options that a printed command repeats. */
 export function setFrontEnd(name: FrontEndName, optionsFor?: (command: string) => string): void {
   frontEnd = name;
   givenOptions = optionsFor;
   ignoredChecks = [];
+  isUpgradeOfApply = false;
   setWorkflow(null);
 }
 
 /** Only the entry point calls this, with the run's `ignore-preflight`. */
 export function setIgnoredChecks(codes: readonly string[]): void {
   ignoredChecks = codes;
+}
+
+/** An apply has gone on to its upgrade. After a failure there, an override may work only with `upgrade`. */
+export function markAsUpgrading(): void {
+  isUpgradeOfApply = true;
+  const workflow = currentWorkflow();
+  setWorkflow(workflow && { ...workflow, run: { mode: 'upgrade', host: '' } });
 }
 
 /** A new value of `ignore-preflight` replaces the given one, so advice to add a code repeats the others. */
@@ -118,7 +127,8 @@ export function withIgnoredChecks(...codes: readonly string[]): readonly string[
 
 /** What the user sets to lift these checks. */
 export function formatIgnoreOption(...codes: readonly string[]): string {
-  return optionValue('ignore-preflight', withIgnoredChecks(...codes).join());
+  const option = optionValue('ignore-preflight', withIgnoredChecks(...codes).join());
+  return isUpgradeOfApply && frontEnd === 'cli' ? `${option} (with ${commandFor('upgrade')})` : option;
 }
 
 /** Completes a `fleet-role` command for this terminal. JSON and Markdown are read elsewhere, and keep the bare one. */

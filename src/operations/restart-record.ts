@@ -61,6 +61,8 @@ export interface ActiveHost extends NodeBeforeRestart {
   readonly failed: boolean;
   /** Set if the node was not back in time. If it has come back since, a later run normally only verifies it. */
   readonly isLate?: boolean;
+  /** Set if the node was verified and returned to service, and only the wait for its workloads has timed out. */
+  readonly awaitsWorkloads?: boolean | undefined;
   /** Set if k3s restarted or stopped in an earlier attempt, so `instance` is not the process from before the first. */
   readonly hasRestarted?: true;
 }

@@ -8,7 +8,7 @@ import type { MaintenanceRecord, WayBack } from '../operations/restart-record.js
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { storedWork } from './lost-hosts/deferred-work.js';
-import { isDown, listTriedReleases } from './upgrade/progress.js';
+import { findNodeAwaitingWorkloads, isDown, listTriedReleases } from './upgrade/progress.js';
 
 /** What one run has seen of one cluster. These types are a stored format, so their keys must not change. */
 export interface StateRecord {
@@ -85,6 +85,7 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
     named: maintenance?.host === name,
     pending: maintenance?.pending.includes(name),
     active: maintenance?.active?.host === name,
+    'awaits-workloads': findNodeAwaitingWorkloads(facts) === host,
     finished: maintenance?.finished.includes(name),
     cordoned: host.isCordonedByUs,
     'taken-out': host.isTakenOut,

@@ -56,7 +56,13 @@ export function adviseOnStuckRunner(runners: readonly Runner[]): string {
   const stuck = runners.find(({ state }) => ['busy', 'workflow', 'unknown'].includes(state));
   if (stuck === undefined) return 'If GitHub shows no job there, check the log of Actions Runner Controller.';
   const { namespace, name } = stuck.pod;
-  const command = quoteWords('kubectl', 'delete', stuck.state === 'busy' ? RESOURCE : 'pod', name, '-n', namespace);
+  const command = quoteWords(
+    'kubectl',
+    'delete',
+    stuck.state === 'busy' ? RESOURCE : 'pod',
+    name,
+    `--namespace=${namespace}`,
+  );
   return `If GitHub shows no job on ${name}, it is stuck: run ${command}.`;
 }
 

@@ -4,6 +4,7 @@
 // For example, a commit promotes a node in "staging" and raises the version of "staging" and "production". Both
 // clusters are applied first. Then staging is upgraded, and production only if that has succeeded.
 
+import { markAsUpgrading } from '../../messages/option-names.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import { forecastUpgrade } from '../../plan/apply-and-upgrade.js';
 import { joinPlans } from '../../plan/outline/join-plans.js';
@@ -107,6 +108,7 @@ async function upgrade(
       due.push(assessment);
   }
   if (due.length === 0) return null;
+  markAsUpgrading();
 
   const { ignorePreflight } = context.settings;
   const repeat = quoteCommands({
@@ -119,7 +121,6 @@ async function upgrade(
   return reconcileFleet(context, access, due, {
     repeat,
     isAllOrNothing: true,
-    continuesAfterDeferral: true,
     present: (plans) => join(applies, new Map(plans.map((plan) => [plan.cluster.name, plan]))),
     confirmedSteps: wasConfirmed ? shown.map((plan) => plan?.steps ?? []) : undefined,
   });

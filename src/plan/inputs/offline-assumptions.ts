@@ -95,7 +95,9 @@ function assumeApplyRecord(hosts: readonly Host[], isEtcd: boolean, recorded?: R
   const host = hosts.find(({ name }) => name === current);
   const member = host?.role === 'server' && isEtcd ? memberNameOf(host) : null;
   // The node in progress may have restarted already. Assuming that it has not keeps it among those that the plan names.
-  const attempt = { instance: '', member, guarded: true, deadline: null, failed: true };
+  const awaitsWorkloads = listMarked(recorded, 'awaits-workloads').length > 0;
+  const instance = awaitsWorkloads ? ASSUMED : '';
+  const attempt = { instance, member, guarded: true, deadline: null, failed: !awaitsWorkloads, awaitsWorkloads };
   return {
     commit: ASSUMED,
     repository: '',

@@ -91,8 +91,8 @@ function describeSkippedAgent(facts: Facts, host: HostFacts, observation: Unreac
   let work = 'The inventory asks for no change there.';
   if (hasDeferredWork(facts, host))
     work = `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} ${when}.`;
-  else if (upgradesOnApply(facts) && runsOlderVersion(host))
-    work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${quoteCommands(APPLY)} ${when}.`;
+  else if (runsOlderVersion(host))
+    work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${commandFor(upgradesOnApply(facts) ? 'apply' : 'upgrade')} ${when}.`;
   const rollout = facts.state.intent.rollout ? ` Repeat the rollout ${when}.` : '';
   return `${describeErrorAndFix(host, observation)} The agent is skipped. ${work}${rollout}`;
 }

@@ -8,6 +8,7 @@ import { nodeBeforeRestart, stateBeforeRestart } from '../../state/restart/maint
 import { ignoresCheck } from '../../state/restart/overridable-checks.js';
 import { rolloutScope } from '../../state/restart/rollout.js';
 import { isDriftCheck, isNodeOperation, runOf } from '../../state/run-kind.js';
+import { findNodeAwaitingWorkloads } from '../../state/upgrade/progress.js';
 import { batch, type NextSteps, SETTLE_AFTER_START, stop } from '../host-plan.js';
 import { checkAfterRestart, checkBeforeRestart, checkQuorumKept } from './node-restart-checks.js';
 
@@ -124,11 +125,13 @@ type AwaitWorkloads = Extract<ClusterAction, { readonly action: 'await-workloads
 
 /**
  * The node is back, but its workloads have not been seen to recover. A drift check ignores that, because it is no
- * difference from the inventory.
+ * difference from the inventory. An apply would only warn of them and discard the baseline, so it leaves the wait
+ * to an unfinished upgrade, which needs that baseline in order to go on.
  */
-export function awaitsWorkloads({ state }: Facts, host: HostFacts): boolean {
+export function awaitsWorkloads(facts: Facts, host: HostFacts): boolean {
+  if (findNodeAwaitingWorkloads(facts) === host) return false;
   const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
-  return isRestartOpen && host.isInService && !host.isTakenOut && !isDriftCheck(state.intent);
+  return isRestartOpen && host.isInService && !host.isTakenOut && !isDriftCheck(facts.state.intent);
 }
 
 /**

@@ -166,12 +166,13 @@ async function setAsideIfInterrupted({ options, lock, steps }: ClusterRun, runni
 }
 
 /**
- * The pods of a laptop that falls asleep never terminate, so its drain fails. k3s is untouched there, so a restart or
- * an upgrade goes on, and leaves that agent to a later run.
+ * The pods of a laptop that falls asleep neither terminate nor start, so its drain or the wait for its workloads fails.
+ * k3s is untouched there, or was seen to work, so a restart or an upgrade goes on, and leaves that agent to a later run.
  */
 async function hasAgentGoneOffline({ view, options }: ClusterRun, step: Step): Promise<boolean> {
   const { host } = view.facts().host(step.host) ?? {};
-  if (step.action !== 'drain' || host?.role !== 'agent' || view.state.intent.maintenance?.host !== null) return false;
+  const waitsForPods = matchesAny(step, ['drain', 'await-workloads']);
+  if (!waitsForPods || host?.role !== 'agent' || view.state.intent.maintenance?.host !== null) return false;
   if (options.signal.aborted) return false;
   const observed = await options.hosts.observe(host);
   return observed.kind === 'unreachable' && !observed.answersSsh;

@@ -169,8 +169,10 @@ function reportUnreadyWorkloads(
   { notes }: StepContext,
 ): StepResult {
   const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
-  if (step.ifUnready === 'fails')
-    return failed(`${message} To continue regardless, add ${formatIgnoreOption('workloads')}.`);
+  if (step.ifUnready === 'fails') {
+    const override = `To continue regardless, add ${formatIgnoreOption('workloads')}.`;
+    return { ok: false, reason: `${message} ${override}`, hasTimedOut: true };
+  }
   notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
   return OK;
 }

@@ -9,6 +9,8 @@
 //   with `failed`     The restart has failed.                  It repeats the restart.
 //   without these     The restart has returned successfully.   It checks the node.
 //
+// With `awaitsWorkloads`, the node has passed those checks too, so that even an apply may repeat them and go on.
+//
 // For example, before k3s restarts on n2, `active` names n2, its current k3s process and a deadline. If the run is
 // killed, the next one waits for that deadline, and then sees from the process whether n2 has restarted.
 
@@ -41,11 +43,13 @@ export async function withCheckpoints(
 
   if (restartsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
 
-  // A step that starts k3s, or waits until the node is up, needs a checkpoint only if it fails.
+  // A step that starts k3s, or waits for the node or its workloads, needs a checkpoint only if it fails.
   const result = await execute();
-  const isLate = !result.ok && expectsRunningService(step) && !isInterrupted(context);
-  if (isLate && record.active !== null)
-    await storeMaintenance({ ...record, active: { ...record.active, isLate } }, host, context);
+  if (result.ok || record.active === null || isInterrupted(context)) return result;
+  const isLate = expectsRunningService(step);
+  const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && record.active.host === host.name;
+  if (isLate || awaitsWorkloads)
+    await storeMaintenance({ ...record, active: { ...record.active, isLate, awaitsWorkloads } }, host, context);
   return result;
 }
 

@@ -56,9 +56,11 @@ function describeRefused(report: RunReport, { request }: MaintenanceGoal, plan: 
   return `No node was changed. ${describeCourseOfRefusedRun(report, plan)}`.trimEnd();
 }
 
-function describeNothingToDo({ request }: MaintenanceGoal, { cluster }: ClusterPlan): string {
+function describeNothingToDo({ request }: MaintenanceGoal, { cluster, notes }: ClusterPlan): string {
   if (request.abandons) return `Nothing to do: ${cluster.name} has no unfinished maintenance.`;
-  return `Nothing to do: ${request.host ?? 'every node'} runs the declared k3s version.`;
+  const skipped = notes.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : []));
+  const all = skipped.length === 0 ? 'every node' : `every node except ${formatList(skipped)}`;
+  return `Nothing to do: ${request.host ?? all} runs the declared k3s version.`;
 }
 
 function summarizeDryRun(goal: MaintenanceGoal, plan: ClusterPlan, { firstFinding, preflight }: FindingLines): Summary {

@@ -84,8 +84,8 @@ function describeKeptPods({ steps }: ClusterPlan): readonly string[] {
   const keeping = drains.filter(({ keepsBlocked }) => keepsBlocked);
   if (keeping.length === 0) return [];
   const where = keeping.length === drains.length ? '' : ` on ${formatList(keeping.map(({ host }) => host))}`;
-  const tied = keeping.some(({ keepsTied }) => keepsTied) ? 'fit no other node, or that ' : '';
-  return [`Pods${where} that ${tied}a disruption budget blocks for two minutes, stay and keep running.`];
+  const tied = keeping.some(({ keepsTied }) => keepsTied) ? ', or if it fits no other node' : '';
+  return [`A pod${where} stays and keeps running if its disruption budget refuses for two minutes${tied}.`];
 }
 
 /** Names the nodes that are disrupted twice, such as one that is promoted and then restarted by a rollout. */

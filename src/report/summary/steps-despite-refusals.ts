@@ -57,8 +57,8 @@ export function nameChangesDespiteRefusals(report: RunReport): readonly string[]
 }
 
 /** A restart or an upgrade that only leaves some hosts for later describes its work as usual. */
-function isStoppedByRefusal({ refusals, parts }: ClusterPlan): boolean {
-  return refusals.some(({ defers }) => !defers || parts !== undefined);
+function isStoppedByRefusal({ refusals }: ClusterPlan): boolean {
+  return refusals.some(({ defers }) => !defers);
 }
 
 /** The first line of the summary of a cluster that is refused, and changed nevertheless. */

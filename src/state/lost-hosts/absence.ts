@@ -208,6 +208,12 @@ function isFaultForDriftCheck({ state }: Facts, host: HostFacts): boolean {
 
 /** For an agent that the edit or the run concerns: whether its change is far enough along to leave the rest. */
 function mayFinishChangeLater(facts: Facts, host: HostFacts): boolean {
+  // A laptop may fall asleep once a restart or an upgrade has verified it, and has returned it to service.
+  if (
+    facts.state.intent.maintenance !== undefined &&
+    (host.did('uncordon', 'restart-service') || host.did('await-workloads'))
+  )
+    return true;
   // A host without a Node has not joined the cluster, and one that this run has started must be seen to work.
   if (host.node === null || host.wasStarted) return false;
   // An added agent has registered its Node, so it has joined.

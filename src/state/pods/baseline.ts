@@ -219,8 +219,10 @@ function countWantedPods(
 
 /** Whether the run need not wait for this unready pod. */
 function isExcused(pod: Pod, { node, nodes, skipsPodsNotAdmitted, skipsRejected }: WorkloadWait): boolean {
-  // Another node may have gone to sleep, and nothing replaces its DaemonSet pods.
-  if (!isEvictable(pod)) return nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
+  // Another node may have gone to sleep. Kubernetes replaces only a ReplicaSet's pods there, after some minutes.
+  const isOnSleepingNode = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
+  if (isOnSleepingNode) return pod.controller?.kind !== 'ReplicaSet';
+  if (!isEvictable(pod)) return false;
   const own = nodes.find(({ name }) => name === node);
   const isRejected = pod.node === '' && pod.schedulingError !== '';
   if (isRejected && skipsRejected) return true;

@@ -48,7 +48,7 @@ export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
     guarded: hasActiveGuards(host),
     ...nodeBeforeRestart(host),
   };
-  const newAttempt = { instance, deadline: null, failed: false, isLate: false };
+  const newAttempt = { instance, deadline: null, failed: false, isLate: false, awaitsWorkloads: undefined };
   const earlier = currentMaintenance(facts)?.active;
   if (earlier?.host !== host.name) return { ...found, ...newAttempt };
   if (earlier.instance === instance) return { ...found, ...earlier, ...newAttempt };

@@ -163,3 +163,12 @@ export const findFailedNode = memoize((facts: Facts): HostFacts | undefined => {
     .filter((host) => host.current !== null && !host.isTakenOut && !isDeferred(facts, host))
     .find((host) => !host.isInService || !isAmong(host.nodeVersion, record.target));
 });
+
+/**
+ * The node at which an upgrade has stopped only because its workloads were slow, as during a long image pull. If it
+ * is a laptop, it may have fallen asleep since.
+ */
+export function findNodeAwaitingWorkloads(facts: Facts): HostFacts | undefined {
+  const host = currentMaintenance(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
+  return host && (host.isInService || isDeferred(facts, host)) ? host : undefined;
+}

@@ -7,8 +7,10 @@ import { currentMaintenance } from '../../../state/restart/maintenance-progress.
 import {
   findFailedNode,
   findManualUpgrade,
+  findNodeAwaitingWorkloads,
   formatTarget,
   hasUnfinishedUpgrade,
+  isAmong,
   listHaltedHosts,
   runsNewerVersion,
   runsOlderVersion,
@@ -55,11 +57,16 @@ export function asUpgradeAfterApply(intent: Intent, clusters: readonly string[])
 /** Why only the operator may begin or continue this upgrade; empty if an apply may. */
 export function checkUnattended(facts: Facts): readonly Refusal[] {
   const record = currentMaintenance(facts);
-  const halted = listHaltedHosts(facts);
+  // Slow workloads are no failure of the release. The upgrade waits for them again before it goes on.
+  const slow = findNodeAwaitingWorkloads(facts);
+  const halted = listHaltedHosts(facts).filter(
+    (host) => slow === undefined || isAmong(host.declaredVersion, facts.members.record?.haltedUpgrade),
+  );
   if (record !== null) {
     // A node that failed last has its version already, so it is not among the halted hosts.
     const failed = findFailedNode(facts);
-    const isStillFailed = failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
+    const isStillFailed =
+      failed !== slow && failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
     const unfinished = [...listUnfinishedHosts(facts, record), ...(failed ? [failed] : [])];
     const needsDowngrade = unfinished.some(runsNewerVersion) || findServerNeedingRestore(facts) !== undefined;
     const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;

@@ -18,7 +18,7 @@ import { describeReason, planSnapshot } from './build-restart.js';
 import { checkConverged, checkQueue } from './checks.js';
 import { checkPathOfFailedNode } from './failed-node.js';
 import { findTarget } from './match-record.js';
-import { isLeftForLater, listUnfinishedHosts, needsUpgrade, selectHosts } from './select-hosts.js';
+import { catchesUpLater, isLeftForLater, listUnfinishedHosts, needsUpgrade, selectHosts } from './select-hosts.js';
 
 // The beginning of a restart or an upgrade: it checks every selected host, saves a snapshot and writes the record.
 
@@ -44,7 +44,8 @@ export function planBeginning(
   const available = queue.filter((host) => !isLeftForLater(facts, host));
   const [first] = available;
   // If no selected host is available, their checks say why.
-  if (first === undefined) return stop(checkQueue(facts, request, queue));
+  const required = queue.filter((host) => !catchesUpLater(facts, request, host));
+  if (first === undefined) return stop(checkQueue(facts, request, required));
   const refused = checkQueue(facts, request, available);
   if (refused.length > 0) return stop(refused);
 

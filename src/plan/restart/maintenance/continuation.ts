@@ -24,6 +24,7 @@ import {
 } from './checks.js';
 import { continuesRecord } from './match-record.js';
 import {
+  catchesUpLater,
   isLeftForLater,
   listPendingNames,
   listUnfinishedHosts,
@@ -42,7 +43,7 @@ export function planContinuation(facts: Facts, request: MaintenanceRequest, reco
   const unfinished = listUnfinishedHosts(facts, record);
   const queue = unfinished.filter((each) => !isLeftForLater(facts, each));
   const [host] = queue;
-  if (host === undefined) return planEnd(facts, record, unfinished);
+  if (host === undefined) return planEnd(facts, request, record, unfinished);
 
   const waiting = awaitDeadline(facts, record);
   if (waiting !== null) return waiting;
@@ -141,14 +142,23 @@ function finishHost(facts: Facts, request: MaintenanceRequest, host: HostFacts, 
 
 /**
  * Without the record, the next run would restart every node again. It therefore stays until the whole cluster is
- * healthy, and no host is `deferred` to a later run.
+ * healthy, and none of the `unfinished` hosts needs it in a later run.
  */
-function planEnd(facts: Facts, record: MaintenanceRecord, deferred: readonly HostFacts[]): NextSteps {
+function planEnd(
+  facts: Facts,
+  request: MaintenanceRequest,
+  record: MaintenanceRecord,
+  unfinished: readonly HostFacts[],
+): NextSteps {
   const unhealthy = checkHealth(facts);
   if (unhealthy.length > 0) return stop(unhealthy);
   const cordons = checkNoCordonLeft(facts.hosts);
   if (cordons.length > 0) return stop(cordons);
+  const deferred = unfinished.filter((host) => !catchesUpLater(facts, request, host));
   if (deferred.length > 0) return stop([describeDeferred(record, deferred)]);
+  // A laptop that has fallen asleep after its drain would otherwise take no pods until the next apply.
+  const drained = unfinished.find((host) => host.isCordonedByUs);
+  if (drained) return batch(drained.name, 'The node is upgraded in a later run.', { action: 'uncordon' });
   return batch(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 
@@ -158,7 +168,9 @@ export function checkFinished(facts: Facts, request: MaintenanceRequest): readon
     const message = `The record of this ${request.mode} has disappeared from the ConfigMap kube-system/fleet-role. Find out what removed it, then run this again.`;
     return [{ code: 'not-verified', message, hosts: [] }];
   }
-  const outdated = selectHosts(facts, request).filter((host) => needsUpgrade(host, request));
+  // The run may have ended without a sleeping agent, which may have woken since.
+  const isSkipped = (host: HostFacts): boolean => host.desiredRole === 'agent' && !host.wasStarted;
+  const outdated = selectHosts(facts, request).filter((host) => needsUpgrade(host, request) && !isSkipped(host));
   return [...checkEndState(facts), ...outdated.flatMap((host) => refuseVersion(host, targetVersionOf(host)))];
 }
 

@@ -14,7 +14,7 @@ import { runsNewerVersion, runsVersion } from '../../../state/upgrade/progress.j
 // and stores them in the cluster's record. From then on, it follows that record.
 //
 // For example, n1 to n3 are servers, and n1 leads etcd. The agent n4 is asleep, and n5 runs the declared release
-// already. An upgrade selects n2, n3, n1 and n4, and leaves n4 in the record for a later run.
+// already. An upgrade selects n2, n3, n1 and n4, and ends without n4 unless that has woken by its turn.
 
 /** The hosts that a new run restarts, in order. */
 export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
@@ -59,21 +59,36 @@ export function listPendingNames({ state }: Facts, { pending }: MaintenanceRecor
   return ROLES.flatMap((role) => pending.filter((name) => roles.get(name) === role));
 }
 
-/** The record's pending hosts, in the order of their restarts. The node in progress may be down, so it goes first. */
+/**
+ * The record's pending hosts, in the order of their restarts. The node in progress may be down, so it goes first. A node
+ * that this run has drained keeps its turn, even if a laptop that was ahead of it has woken meanwhile.
+ */
 export function listUnfinishedHosts(facts: Facts, record: MaintenanceRecord): readonly HostFacts[] {
   const planned = new Map(facts.hosts.map((host) => [host.name, host]));
   const isInProgress = ({ name }: HostFacts): boolean => name === record.active?.host;
+  const isDrained = (host: HostFacts): boolean => host.did('drain', 'uncordon');
   return listPendingNames(facts, record)
     .flatMap((name) => planned.get(name) ?? [])
-    .toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)));
+    .toSorted(
+      (a, b) => Number(isInProgress(b)) - Number(isInProgress(a)) || Number(isDrained(b)) - Number(isDrained(a)),
+    );
 }
 
-/** An agent that does not answer or is taken out stays in the record, and the run goes on without it. */
+/** The run goes on without an agent that does not answer or is taken out. */
 export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
   const active = currentMaintenance(facts)?.active;
   // The agent in progress may be silent because of its restart, so the run must not go on. A server in progress can be
   // away only if it has been replaced since.
-  const isAgentInProgress = active?.host === host.name && active.member === null;
+  const isAgentInProgress = active?.host === host.name && active.member === null && !active.awaitsWorkloads;
   const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
   return isAway && !isAgentInProgress;
+}
+
+/**
+ * Whether an upgrade ends without this agent, which the next one finds by its version. A restart has no such evidence,
+ * so the agent stays in its record. So it does if the operator's `upgrade` meets anything but a machine that is asleep.
+ */
+export function catchesUpLater(facts: Facts, request: MaintenanceRequest, host: HostFacts): boolean {
+  if (!COMMANDS[request.mode].upgrades || request.host !== null || !isLeftForLater(facts, host)) return false;
+  return request.followsApply === true || !(host.answersSsh || host.isTakenOut);
 }

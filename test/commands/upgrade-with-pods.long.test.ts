@@ -151,6 +151,16 @@ describe('after the wait for workloads has timed out', SLOW, () => {
     });
   });
 
+  test('in a rollback, the upgrade stays ended', async () => {
+    const [owner, pods] = [await upgradingOwner(), new Pods()];
+    pods.deploy('assistant', 'mini2');
+    pods.slowDownNextPull(900);
+    owner.breakRelease(PATCH);
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    expect(textOf(apply)).toContain('These workloads are less ready');
+    expect(textOf(await owner.on.nightly(pods.options))).not.toContain('has not finished');
+  });
+
   test('the printed override finishes the upgrade', async () => {
     const { owner, pods, apply } = await stalled(1e9);
     expectGreen(await owner.on.manual(readOverride(apply, 'workloads'), pods.options));

@@ -6,7 +6,7 @@ import { crashingRelease, Mirror, standInRelease } from '../helpers/mirror.js';
 import { guideRecipeInputs } from '../helpers/playbooks.js';
 import { validStatus } from '../helpers/status-schema.js';
 import type { Fleet } from '../test-fleet/fleet.js';
-import { DEPLOYMENTS, slowDeployment } from '../test-fleet/workloads.js';
+import { DEPLOYMENTS, STATEFUL_SETS, slowDeployment, statefulSet } from '../test-fleet/workloads.js';
 import { nodeStates, whileWriting } from './api-writer.js';
 import { dnsDeployment, dnsPods, provideDnsImage, whileWatchingDns } from './cluster-dns.js';
 import { instances, restartedSince } from './host-state.js';
@@ -198,14 +198,46 @@ if (!real) {
   });
 }
 
-stage('a release that has stalled restarts each node once, keeps a replica ready and lets a job finish', async () => {
+/**
+ * Starts three pods on mini-3. `db` has a local volume and a budget that allows no eviction, `photos` has only the
+ * volume, and `broker` only such a budget. Returns a function that lists the pods with their UIDs.
+ */
+async function startPodsThatCannotLeave() {
+  const kubectl = (words: string) => fleet.machine('mini-1').run(`k3s kubectl ${words}`);
+  const names = ['db', 'photos', 'broker'];
+  // Each volume is created where its pod first runs, so nothing but the volume ties the pod to that node.
+  await kubectl('cordon mini-1 mini-2 mini-4');
+  for (const name of ['db', 'photos']) await fleet.create(STATEFUL_SETS, statefulSet(name));
+  await fleet.deploy('broker', 'mini-3');
+  for (const name of names) await fleet.until(`${name} is ready`, async () => (await readyPods(fleet, name)) === 1);
+  await kubectl('uncordon mini-1 mini-2 mini-4');
+  for (const name of ['db', 'broker']) {
+    await kubectl(`create pdb ${name} --selector=app=${name} --min-available=1`);
+    await kubectl(`wait pdb/${name} --for=jsonpath={.status.currentHealthy}=1`);
+  }
+  return {
+    list: () => Promise.all(names.map((name) => fleet.pods(name))),
+    remove: () => kubectl('delete --wait=false pdb/db pdb/broker statefulset/db statefulset/photos deployment/broker'),
+  };
+}
+
+stage('a stalled release restarts each node once, and spares a job, a replica and pods that cannot leave', async () => {
   const proposal = await stallUpgrade(upgrading, version, { 'k3s-mirror': `${mirror.url}/empty` });
+  const staying = await startPodsThatCannotLeave();
+  const pods = await staying.list();
   await fleet.create(DEPLOYMENTS, slowDeployment('web', 20));
   const fewest = await withJobAndReplicas('job', async (onOutput) => {
     const run = await expectMergeToUpgrade(upgrading, proposal, version, { onOutput });
     expect(run.leftInTemp).toEqual([]);
+    expect(managed.lastCheckRun.summary.replaceAll('`', '')).toMatch(
+      /stayed on mini-3.*default\/broker-\S+ \(blocked by.*default\/db-0 \(fits no.*default\/photos-0 \(fits no/,
+    );
   });
   expect(fewest).toBe(1);
+  expect(await staying.list()).toEqual(pods);
+  const starts = await fleet.machine('mini-3').run('cat /var/lib/rancher/k3s/storage/*/starts');
+  expect(starts.trim().split('\n')).toEqual(['started', 'started']);
+  await staying.remove();
   await expectUpgraded(oldVersion, version);
 });
 

@@ -13,15 +13,17 @@ export function selectDue(
   budgets: readonly DisruptionBudget[],
   otherNodes: Placement,
 ): readonly Pod[] {
-  const turns = pods.map((pod) => ({ pod, turn: turnOf(pod, findBudgets(pod, budgets), otherNodes) }));
-  const current = Math.min(...turns.map(({ turn }) => turn));
-  // Longhorn keeps the budgets of its own pods until its volumes are detached, so the pods that may use those volumes
-  // wait only for the other pods.
-  const withoutLonghorn = Math.min(...turns.filter(({ pod }) => !isLonghornPod(pod)).map(({ turn }) => turn));
-  return turns
-    .filter(({ pod, turn }) => turn <= (otherNodes.mayAttachVolume(pod) ? withoutLonghorn : current))
-    .map(({ pod }) => pod)
-    .toSorted((a, b) => findBudgets(b, budgets).length - findBudgets(a, budgets).length);
+  const turn = (pod: Pod): number => turnOf(pod, findBudgets(pod, budgets), otherNodes);
+  const earliest = (among: readonly Pod[]): readonly Pod[] => {
+    const first = Math.min(...among.map(turn));
+    return among.filter((pod) => turn(pod) === first);
+  };
+  const due = earliest(pods);
+  // Longhorn keeps the budgets of its own pods until its volumes are detached, so their users cannot wait for it.
+  const attached = due.every(isLonghornPod) ? earliest(pods.filter((pod) => otherNodes.mayAttachVolume(pod))) : [];
+  return [...new Set([...due, ...attached])].toSorted(
+    (a, b) => findBudgets(b, budgets).length - findBudgets(a, budgets).length,
+  );
 }
 
 const [FIRST, SECOND, LAST] = [0, 1, 2];

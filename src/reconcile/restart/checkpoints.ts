@@ -47,7 +47,9 @@ export async function withCheckpoints(
   const result = await execute();
   if (result.ok || record.active === null || isInterrupted(context)) return result;
   const isLate = expectsRunningService(step);
-  const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && record.active.host === host.name;
+  // A rollback waits for workloads too, but has halted the release by then, and may have deleted this record.
+  const isOwnTurn = record.active.host === host.name && context.facts.state.intent.revertsUpgrade === undefined;
+  const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && isOwnTurn;
   if (isLate || awaitsWorkloads)
     await storeMaintenance({ ...record, active: { ...record.active, isLate, awaitsWorkloads } }, host, context);
   return result;

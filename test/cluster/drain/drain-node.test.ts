@@ -204,6 +204,63 @@ describe('an eviction', () => {
     expect(await until(drain(), () => pod('bare') === null && putBudget(cluster, 'storage', 1))).toEqual(OK);
   });
 
+  const HERE = { nodeSelector: { disk: 'mini' } };
+  const drainWith = (mode: object) =>
+    cluster.api().executeStep([N1, N2], { ...TARGET, action: 'drain', waits: true, ...mode }, 'mini', []);
+
+  it('spares a pod that fits no other node, even if its own budget allows the eviction', async () => {
+    for (const name of ['db', 'cache', 'photos']) putPod(cluster, name, { spec: HERE });
+    putBudget(cluster, 'db', 0);
+    putBudget(cluster, 'cache', 1);
+    expect(await until(drain())).toEqual(failure(/apps\/db \(blocked.*Add a replica or relax the budget.*drain: none/));
+    expect(['cache', 'photos'].filter(pod)).toHaveLength(2);
+  });
+
+  it('spares it while another pod is terminating, and then gives it a time limit of its own', async () => {
+    const grace = { terminationGracePeriodSeconds: 500 };
+    putPod(cluster, 'web', { spec: grace });
+    putPod(cluster, 'photos', { spec: { ...HERE, ...grace } });
+    const result = await until(drain(), (second) => {
+      if (second === 400) expect(pod('photos').metadata.deletionTimestamp).toBeUndefined();
+      if (second === 400) cluster.delete('pods', 'web', 'apps');
+      if (second === 800) cluster.delete('pods', 'photos', 'apps');
+    });
+    expect(result).toEqual(OK);
+  });
+
+  it('lets no pod wait for one that waits for Longhorn, which waits for the first', async () => {
+    const ownerReferences = [{ apiVersion: 'longhorn.io/v1beta2', kind: 'InstanceManager', controller: true }];
+    putPod(cluster, 'manager', { metadata: { ownerReferences } });
+    putPod(cluster, 'cache', { spec: HERE });
+    putPod(cluster, 'notes', { spec: { ...HERE, volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] } });
+    putBudget(cluster, 'manager', 0);
+    putBudget(cluster, 'cache', 1);
+    expect(await until(drain(), () => pod('notes') === null && putBudget(cluster, 'manager', 1))).toEqual(OK);
+  });
+
+  it('evicts nothing while it cannot tell which pods can move', async () => {
+    putPod(cluster, 'web');
+    cluster.intercept = (command) => (command.includes('persistentvolumes') ? { kind: 'refused', why: 'busy' } : null);
+    expect(await until(drain())).toEqual(failure(/^Could not list the nodes and volumes.*busy/));
+    expect(pod('web')).not.toBeNull();
+  });
+
+  it.each([
+    [110, OK],
+    [130, { ok: true, keptPods: ['apps/db (blocked by PodDisruptionBudget apps/db-budget)'] }],
+  ])('gives a budget two minutes if the pod may stay (%i seconds)', async (seconds, result) => {
+    putPod(cluster, 'db');
+    putBudget(cluster, 'db', 0);
+    const relax = (second: number) => second === seconds && putBudget(cluster, 'db', 1);
+    expect(await until(drainWith({ keepsBlocked: true, stopsApi: true }), relax)).toEqual(result);
+  });
+
+  it('does not leave a pod behind for any other error', async () => {
+    putPod(cluster, 'web');
+    cluster.intercept = (command) => (command.includes('/eviction') ? { kind: 'refused', why: 'webhook' } : null);
+    expect(await until(drainWith({ keepsBlocked: true }))).toEqual(failure(/eviction failed: webhook/));
+  });
+
   it.each([
     [/grace period until .*Set step-timeout/, 900, [], 'True'],
     [/finalizer example.org\/hold/, 1, ['example.org/hold'], 'True'],

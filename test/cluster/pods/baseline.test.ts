@@ -238,6 +238,20 @@ describe("k3s's workloads on another node", () => {
 });
 
 it.each([
+  ['StatefulSet', OK],
+  ['ReplicaSet', timedOut('ReplicaSet apps/db (1 of 2 pods ready')],
+])('a pod of a %s is on another node that goes to sleep', async (owner, result) => {
+  cluster.put(`${owner.toLowerCase()}s.apps`, { metadata: { name: 'db', namespace: 'apps' }, spec: { replicas: 2 } });
+  ready('db-1', 'mini', { owner });
+  ready('db-2', 'n1', { owner });
+  await drain();
+  ready('db-1', 'mini', { owner });
+  ready('db-2', 'n1', { owner, status: {} });
+  cluster.put('nodes', { metadata: { name: 'n1' } });
+  expect(await wait()).toEqual(result);
+});
+
+it.each([
   [2, timedOut('DaemonSet apps/vip (0 of 1 pods ready)')],
   [1, OK],
 ])("a DaemonSet's pod has gone, and it wants %i in all", async (desiredNumberScheduled, result) => {

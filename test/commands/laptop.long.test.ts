@@ -100,6 +100,16 @@ describe('a laptop whose own pod is starting', SLOW, () => {
   });
 });
 
+test('a restart that has left out the laptop does not hold up the next release', SLOW, async () => {
+  const { on, operator, merge, declare, running } = await upgradingOwner();
+  operator.happen(powerOff, 'mini4');
+  await on.manual({ mode: 'restart' });
+  const { plan, apply } = await merge(declare(PATCH));
+  for (const job of [plan, apply]) expectGreen(job);
+  expect(running()).toEqual(WITHOUT_LAPTOP);
+  expect(textOf(await on.nightly())).not.toContain('unfinished');
+});
+
 test('the mode upgrade still fails for an agent that is awake but cannot be upgraded', SLOW, async () => {
   const { operator, run } = await declared('upgrade');
   operator.happen(stopEngine, 'mini4');

@@ -345,7 +345,7 @@ describe('an apply', { timeout: 120_000 }, () => {
 
     breakRelease(undefined);
     session.state = powerOff(session.state, 'mini5');
-    await run('upgrade', 1);
+    await run('upgrade');
     session.state = reconnect(session.state, 'mini5');
     await run('apply');
     expect(running()).toEqual(all(NEW));

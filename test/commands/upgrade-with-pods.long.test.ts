@@ -116,7 +116,8 @@ describe('after the wait for workloads has timed out', SLOW, () => {
   }
 
   test('the next merge continues once they have recovered, as its check says', async () => {
-    const { owner, pods } = await stalled(900);
+    const { owner, pods, apply: first } = await stalled(900);
+    expect(textOf(first)).toContain('Once the workloads are ready, the next apply continues.');
     pods.pass(3600);
     const { plan, apply } = await owner.merge(owner.unrelated, pods.options);
     expectGreen(plan);

@@ -408,7 +408,7 @@ test('a server that was left stopped does not wait for a sleeping agent', async 
   const fleet = new MaintainedFleet();
   await fleet.run('upgrade', { command: sequence(changing(stop), fails) });
   fleet.state = withMachine(fleet.state, 'n1', { at: 'cut' });
-  expect(await fleet.run('upgrade', { command: playbook })).toMatchObject({ refusals: [{ hosts: ['n1'] }] });
+  expect(await fleet.run('upgrade', { command: playbook })).toMatchObject(APPLIED);
   expect(fleet.summary).toMatchObject({ upgraded: ['n2', 'n3', 'n4'], cordoned: [] });
 });
 

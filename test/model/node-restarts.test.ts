@@ -168,8 +168,10 @@ describe('a sleeping agent', () => {
     const fleet = new MaintainedFleet(['AA', 'SS', 'SS', 'SS', 'AA']);
     if (isEarly) fleet.state = asleep(fleet.state);
     const run = await fleet.run(mode, afterRestartOf('n4', asleep));
-    expect(run).toMatchObject({ result: 'refused', refusals: [{ code: 'maintenance-pending', hosts: ['n1'] }] });
-    expect(fleet.summary).toMatchObject({ restarted: ['n2', 'n3', 'n4', 'n5'], cordoned: [], pending: ['n1'] });
+    const unfinished = { result: 'refused', refusals: [{ code: 'maintenance-pending', hosts: ['n1'] }] };
+    expect(run).toMatchObject(mode === 'upgrade' ? APPLIED : unfinished);
+    const pending = mode === 'upgrade' ? null : ['n1'];
+    expect(fleet.summary).toMatchObject({ restarted: ['n2', 'n3', 'n4', 'n5'], cordoned: [], pending });
     fleet.state = reconnect(fleet.state, 'n1');
     expect(await fleet.run(mode)).toMatchObject(APPLIED);
     expect(fleet.summary).toMatchObject({ restarted: [...ALL, 'n5'], pending: null });

@@ -239,7 +239,7 @@ describe('the scheduled workflow', { timeout: 60_000 }, () => {
   test('leaves an unreachable agent for the next run', async () => {
     const { simulation, run } = await fleetDeclaring(NEW);
     simulation.state = powerOff(simulation.state, 'n5');
-    expect(await run()).toMatchObject({ exitCode: 1 });
+    expect(await run()).toMatchObject({ exitCode: 0 });
     expect(versions(simulation.state)).toEqual([NEW, VERSION]);
     simulation.state = reconnect(simulation.state, 'n5');
     expect(await run()).toMatchObject({ exitCode: 0 });

@@ -9,7 +9,14 @@ import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { isHalted, listReleases, runsOlderVersion, runsVersion } from '../../../state/upgrade/progress.js';
+import {
+  findNodeAwaitingWorkloads,
+  isHalted,
+  listReleases,
+  runsOlderVersion,
+  runsVersion,
+  upgradesOnApply,
+} from '../../../state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
 import {
@@ -44,7 +51,10 @@ export function withFailedUpgrade(
   const { host: named, ignorePreflight = [] } = start.state.intent;
   let command: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
   if (ignorePreflight.length > 0) command = { ...command, ignorePreflight };
-  const retry = `To retry, fix that and run ${quoteCommands(command)}.`;
+  const continuesByItself = named === null && upgradesOnApply(end) && findNodeAwaitingWorkloads(end) === host;
+  const retry = continuesByItself
+    ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${quoteCommands(command)}.`
+    : `To retry, fix that and run ${quoteCommands(command)}.`;
 
   // A run that has taken the API down cannot read the record again, nor add its backup.
   const { isApiUp } = end.members;

@@ -4,7 +4,7 @@ import { isRecordOf, type MaintenanceRecord } from '../../../operations/restart-
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import { memoize } from '../../../state/memoize.js';
-import { formatTarget, targetVersionOf } from '../../../state/upgrade/progress.js';
+import { formatTarget, runsOlderVersion, targetVersionOf } from '../../../state/upgrade/progress.js';
 
 // Whether a run may take over the record of an unfinished restart or upgrade.
 //
@@ -43,4 +43,15 @@ export function retargetsRecord(facts: Facts, request: Invocation, record: Maint
   if (!isRecordOf(record, request) || findTarget(facts, request) === record.target) return false;
   const covered = facts.hosts.filter(({ name }) => request.host === null || name === request.host);
   return covered.every((host) => host.entry.leaving || targetVersionOf(host) !== '');
+}
+
+/**
+ * Whether the request is an upgrade that does the rest of the recorded restart: only agents remain, as when a laptop
+ * was asleep, and each of them needs the new release.
+ */
+export function replacesRestart(facts: Facts, request: Invocation, record: MaintenanceRecord): boolean {
+  if (!COMMANDS[request.mode].upgrades || request.host !== null) return false;
+  if (record.target !== null || record.usesCommand || record.active !== null) return false;
+  const pending = record.pending.flatMap((name) => facts.host(name) ?? []);
+  return pending.length > 0 && pending.every((host) => host.desiredRole === 'agent' && runsOlderVersion(host));
 }

@@ -7,7 +7,7 @@ import { checkUnattended } from './after-apply.js';
 import { planBeginning, planNewTarget } from './beginning.js';
 import { nodeOperationBlockers } from './checks.js';
 import { checkFinished, planAbandonment, planContinuation } from './continuation.js';
-import { retargetsRecord } from './match-record.js';
+import { replacesRestart, retargetsRecord } from './match-record.js';
 import { planOutOfTurn } from './out-of-turn.js';
 import { planRepairInOutage } from './repair.js';
 
@@ -33,6 +33,7 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   if (needsOperator.length > 0) return stop(needsOperator);
   // There is no record either because this run has not begun, or because it has ended.
   if (record === null) return hasBegun ? stop(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
+  if (replacesRestart(facts, request, record)) return planBeginning(facts, contacted, request);
   if (retargetsRecord(facts, request, record)) return planNewTarget(facts, contacted, request, record);
   return planContinuation(facts, request, record);
 }

@@ -27,6 +27,7 @@ import {
   ownerOf,
   type State,
   servedBy,
+  start,
   transitions,
   votersOf,
   withMachine,
@@ -52,8 +53,11 @@ export interface Hooks {
   readonly damaged?: readonly string[];
   /** The action that fails. */
   readonly failing?: Action;
-  /** Called with the number of each attempted step, from 0. `lost` executes the step but reports a failure. */
-  readonly inject?: (step: Step, index: number) => 'fail' | 'lost' | undefined;
+  /**
+   * Called with the number of each attempted step, from 0. `lost` executes the step but reports a failure, and so does
+   * `disconnected`, which also tells the run why.
+   */
+  readonly inject?: (step: Step, index: number) => 'fail' | 'lost' | 'disconnected' | undefined;
   /** Changes the fleet between the observation and a step. */
   readonly beforeStep?: (state: State, step: Step) => State;
   readonly beforeStaging?: (host: string) => 'fail' | undefined;
@@ -158,6 +162,7 @@ export class Simulation implements Backend {
     if (step.action === 'reset-cluster' || step.action === 'undo-reset') this.#replaceContent(step, before, machine);
     this.trace.push({ step, machine, before, after: this.state });
     this.log.push(`${step.action} ${step.host}`);
+    if (fault === 'disconnected') return { ok: false, reason: 'connection lost', wasDisconnected: true };
     return fault === 'lost' ? failed('connection lost') : OK;
   }
 
@@ -402,6 +407,10 @@ export class Simulation implements Backend {
           if (this.state.former?.length !== resets) return failed('the Lease is that of another time');
           // Any of these servers may get the request, because one that has failed to answer is tried last.
           for (const host of through()) this.hangsOn(this.#at(host));
+          // The real check waits for longer than the automatic restart after a single exit takes.
+          for (const [name, { singleExit, server }] of Object.entries(this.state.machines))
+            if (singleExit === 'happened' && server === 'loops' && !isApiUp(through()))
+              this.state = start(this.state, name, 'server');
           if (!isApiUp(through())) return { ok: false, reason: 'the API is down', hasTimedOut: true };
           return this.#hooks.verifyLock?.(this.log, options) ?? OK;
         };

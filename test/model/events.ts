@@ -128,6 +128,11 @@ export function crashLoop(state: State, name: string, role: Role): State {
   return isActive(machineOf(state, name)[role]) ? restart(broken, name, role) : broken;
 }
 
+/** k3s exits once at its next start, and works when systemd or Docker starts it again. */
+export function exitsOnce(state: State, name: string): State {
+  return withMachine(state, name, { singleExit: 'pending' });
+}
+
 /** Removes the cause of a crash loop. */
 export function repair(state: State, name: string): State {
   return quiesce(withMachine(state, name, { crashes: null }));

@@ -57,6 +57,8 @@ export interface Machine {
   readonly initsEtcd?: boolean;
   /** k3s exits at every start in this role, for a reason that only an operator can fix. */
   readonly crashes?: Role | null;
+  /** k3s exits at its next start only. Once that has `happened`, the service `loops` until its automatic restart. */
+  readonly singleExit?: 'pending' | 'happened' | undefined;
   /** k3s still works, but the disk has no room for an etcd member. */
   readonly isShortOfSpace?: boolean;
   /** The agent's `config.yaml` has flags that only a server accepts. */
@@ -342,6 +344,7 @@ function launch(state: State, name: string, role: Role): State {
   if (machine.isTakenDown) return launch(createContainer(state, name, role), name, role);
   if (machine[role] === 'absent' || machine[role] === 'waits') return state;
   if (machine.systemd && machine[role] === 'runs') return state;
+  if (machine.singleExit === 'happened') return launch(withMachine(state, name, { singleExit: undefined }), name, role);
   if (isHeld(machine, role)) return withMachine(state, name, { [role]: 'held' });
   const isPortTaken = machine.systemd && machine[role === 'agent' ? 'server' : 'agent'] === 'runs';
   // The process has been started with the present URL, although it exits before it dials.
@@ -351,6 +354,7 @@ function launch(state: State, name: string, role: Role): State {
   }
   if (machine.crashes === role || isPortTaken || (role === 'agent' && machine.serverConfig))
     return withMachine(state, name, { [role]: 'loops' });
+  if (machine.singleExit === 'pending') return withMachine(state, name, { [role]: 'loops', singleExit: 'happened' });
   if (role === 'agent') return connectAgent(state, name, machine.join);
   if (machine.tombstone) return start(withMachine(state, name, { data: null, tombstone: false }), name, role);
   const running = withMachine(state, name, { server: 'runs' });

@@ -1,5 +1,6 @@
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-urls.js';
+import { assessStability } from '../../src/hosts/probes/crash-loop.js';
 import { assertNever } from '../../src/messages/errors.js';
 import type { Step } from '../../src/operations/step.js';
 import type { ClusterState, Intent } from '../../src/state/cluster-state.js';
@@ -224,6 +225,11 @@ function withoutContainers(host: ReachedHost, role: Role): ReachedHost {
   };
 }
 
+/** A service that has exited, and awaits another restart. */
+function afterRestarts(restarts: number): Partial<ServiceObservation> {
+  return { restarts, ...assessStability({ state: 'starting', awaitsRestart: true, restarts, ageSeconds: 0 }) };
+}
+
 function observeNode(state: State, name: string): ReachedHost {
   const machine = machineOf(state, name);
   // Such an agent has no CA yet, and its container counts as running.
@@ -239,7 +245,7 @@ function observeNode(state: State, name: string): ReachedHost {
       state: role === 'agent' && isUnanswered && !machine.systemd ? 'running' : SERVICE_STATES[machine[role]],
       restarts: 0,
       instance: machine.k3s && isActive(machine[role]) ? `${name} ${machine.k3s.starts}` : '',
-      ...(machine[role] === 'loops' && { restarts: 40, isCrashLooping: true }),
+      ...(machine[role] === 'loops' && afterRestarts(machine.singleExit === 'happened' ? 0 : 40)),
     };
     if (!machine.systemd)
       return { ...common, name: role, guarded: machine.guarded || (role === 'agent' && !isActive(machine.agent)) };

@@ -23,6 +23,7 @@ import {
   type Project,
   projectPreamble,
   ROLE_FILES,
+  readRestarts,
 } from './project.js';
 
 export const PROJECT_SECONDS = 60;
@@ -184,8 +185,7 @@ function readContainer(text: string, images: readonly string[]): Container | nul
     // The containerd image store drops an image when its name is rebuilt, even if a container uses it.
     image: images.includes(inspected.image) ? inspected.image : inspected.imageName,
     mounts: inspected.mounts ?? [],
-    // Docker increments the count when it schedules a restart, before the restart happens.
-    restarts: inspected.restarts - (inspected.state === 'restarting' ? 1 : 0),
+    restarts: readRestarts(inspected.state, inspected.restarts).restarts,
     nodeName: environment.K3S_NODE_NAME || hostname,
     joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
     tlsSans: environment.K3S_TLS_SAN_LIST ?? null,

@@ -6,6 +6,7 @@ import type { Host, Role } from '../../fleet/fleet.js';
 import type { EngineFault } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import type { Format1 } from '../format-migration/compose.js';
+import type { RestartHistory } from '../probes/crash-loop.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
 import type { Connection, Result } from '../ssh/connection.js';
 import type { EnvVariable } from './env.js';
@@ -186,6 +187,12 @@ export function mayReplaceEntrypoint(project: Project): boolean {
 
 export function isUp(container: Container): boolean {
   return ['running', 'restarting', 'paused'].includes(container.state);
+}
+
+/** Docker increments `RestartCount` when it schedules a restart, before the restart happens. */
+export function readRestarts(state: string, count: number): Omit<RestartHistory, 'state'> {
+  const awaitsRestart = state === 'restarting';
+  return { awaitsRestart, restarts: count - Number(awaitsRestart) };
 }
 
 /** An identifier that changes every time the container starts. */

@@ -5,15 +5,18 @@ import type { ReachedHost } from '../../state/observed/host.js';
 import { valueOr } from '../../state/observed/known.js';
 import { quote } from '../../text/quoting.js';
 import { upgradeScript } from '../format-migration/compose.js';
+import { type RestartHistory, survivesStart } from '../probes/crash-loop.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import { onHostError, toStepResult } from '../remote/command.js';
+import { asFailure, onHostError, run, toStepResult } from '../remote/command.js';
+import { fieldIn } from '../remote/output.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
+import type { Result } from '../ssh/connection.js';
 import { writeRoleFilesScript } from './files.js';
 import { inspectStart } from './image.js';
 import { inspectProject } from './inspect-project.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { observe } from './observe.js';
-import { HOLDER_FILE, projectDirectory, projectPreamble, runInProject } from './project.js';
+import { HOLDER_FILE, projectDirectory, projectPreamble, readRestarts, runInProject } from './project.js';
 import { listKeys, purgeKeys } from './purge-keys.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
 import { declaredNames } from './server-settings.js';
@@ -95,12 +98,32 @@ async function inspectAndExecute(
 
   const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
   const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
+  if ('script' in work && (step.action === 'start-service' || step.action === 'restart-service'))
+    return watchStart(own, step, await runInProject(own, work.script, work.seconds ?? 60));
   const result = 'script' in work ? await runStep(own, work.script, work.seconds) : work.result;
   if (!result.ok || step.action !== 'prepare-service') return result;
 
   // A server that keeps its datastore also keeps its manifests.
   const keepsDatastore = step.role === 'server' && valueOr(observed.datastore, null) !== 'none';
   return keepsDatastore ? OK : moveManifests(own, step, template).catch(notMoved);
+}
+
+/** Outside an upgrade, no server is watched for a crash loop: it may exit until etcd has quorum. */
+async function watchStart(
+  own: ConnectedHost,
+  step: { role: Role; version?: string },
+  start: Result,
+): Promise<StepResult> {
+  const result = toStepResult(start);
+  if (start.kind !== 'done' || (step.role === 'server' && step.version === undefined)) return result;
+  const id = fieldIn(start.stdout, 'started');
+  const inspect = [...dockerCommand(own.host), 'inspect', '--format', '{{.State.Status}} {{.RestartCount}}', id];
+  const read = async (): Promise<RestartHistory> => {
+    const [status = '', count = 0] = (await run(own.connection, inspect.map(quote).join(' '))).split(' ');
+    return { state: 'running', ...readRestarts(status, Number(count)) };
+  };
+  const crashed = failed(`The k3s container keeps exiting after its start. Run "docker logs ${id}" for details.`);
+  return { ...result, ...(await survivesStart(read).then((hasStarted) => (hasStarted ? OK : crashed), asFailure)) };
 }
 
 const notMoved = onHostError(({ message }) => failed(`The manifests could not be moved. ${message}`));

@@ -5,7 +5,6 @@
 // which gets the node's identity: its node password and its Tailscale state. In these scripts, `$new` is the container
 // of the step's role and `$spare` that of the other role. containers.sh defines `make` and `copy_identity`.
 
-import { asset } from '../../assets.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { urlForContainer } from '../../fleet/tools/collection-settings.js';
 import { assertNever } from '../../messages/errors.js';
@@ -49,6 +48,9 @@ import { recordHolderScript } from './volumes/owning-role.js';
 const STOP = 'docker stop -t 60';
 const CONTAINER_FUNCTIONS = remoteScript('hosts/compose/containers.sh');
 const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
+/** Starts `$new`, and names it for the watch that may follow. */
+const START = 'docker restart -t 60 "$new" >/dev/null || exit 1\necho "started $new"\n';
+
 /** A script to run, with its time limit if that is not the default, or the result of a step that needs no script. */
 type Work = { readonly script: string; readonly seconds?: number } | { readonly result: StepResult };
 
@@ -159,7 +161,7 @@ function startService(context: WorkContext, role: Role): Work {
     const name = project.containers[otherRole(role)]?.name;
     return refuse(`The container ${name} is still running k3s, and a host can run only one role. Stop it, then retry.`);
   }
-  return { script: createContainerScript(project, role) + startScript(role === 'agent'), seconds: BUILD_SECONDS };
+  return { script: createContainerScript(project, role) + START, seconds: BUILD_SECONDS };
 }
 
 /** Null unless the container has been started since the step was planned. A stop must not undo that start. */
@@ -199,10 +201,7 @@ function restartService(context: WorkContext, step: StepOf<'restart-service'>): 
     if (project.containers.server === null) return NO_SERVER_TO_BACK_UP;
     recreate = stopAndBackUpScript(project.containers.server, recreate, step.keepsBackups);
   }
-  return {
-    script: requireImage + recreate + startScript(role === 'agent' || upgrade !== null),
-    seconds: BUILD_SECONDS,
-  };
+  return { script: requireImage + recreate + START, seconds: BUILD_SECONDS };
 }
 
 /** On a Mac, only a container can reach the server's volumes. */
@@ -279,12 +278,6 @@ function createContainerScript({ containers, definitions }: Project, role: Role)
 /** Empty unless the container is up. */
 function stopScript(container: Container | null): string {
   return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
-}
-
-/** Starts `$new`. Outside an upgrade, no server is watched for a crash loop: it may exit until etcd has quorum. */
-function startScript(isWatched: boolean): string {
-  const watch = isWatched ? `${asset('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
-  return `docker restart -t 60 "$new" || exit 1\n${watch}`;
 }
 
 /** Tells a later run which names of the SAN list came from the inventory. */

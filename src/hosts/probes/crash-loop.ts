@@ -1,31 +1,58 @@
+// Defines a crash loop, for both runtimes: k3s has exited more than once since it was started, and the last exit is
+// recent. k3s can exit once on a race at its start and then work, so a single exit is only a reason to keep watching.
+
 import type { ServiceObservation, ServiceState } from '../../state/observed/host.js';
+import { realSleep } from '../../system/wait.js';
 
 /** Longer than the interval at which a service on probation is observed, so that no restart goes unnoticed. */
 const JUST_STARTED_SECONDS = 10;
 /** A process that has lived this long is not about to exit again. */
 const STABLE_SECONDS = 60;
+/** How long to watch a new process for an early exit. One that is still joining after that counts as started. */
+const START_SECONDS = 20;
+/** A new process that has been running for this long has started. */
+const STEADY_SECONDS = 4;
 
 type Stability = Pick<ServiceObservation, 'isCrashLooping' | 'isOnProbation'>;
 
-interface RestartHistory {
+export interface RestartHistory {
   readonly state: ServiceState;
-  /** k3s has exited, and systemd or Docker is waiting to start it again. */
+  /** k3s has exited, and systemd or Docker is waiting to start it again. `restarts` does not include that restart. */
   readonly awaitsRestart: boolean;
   readonly restarts: number;
-  /** The age of the current process; NaN if it is not known. */
-  readonly ageSeconds: number;
+}
+
+const countExits = ({ restarts, awaitsRestart }: RestartHistory): number => restarts + Number(awaitsRestart);
+
+/**
+ * The restart count alone proves nothing, because it outlives the fault, so the age of the process counts too. That is
+ * NaN if it is not known. After five restarts, for example, a running k3s is in a crash loop if it is 3 seconds old, on
+ * probation at 30 seconds, and stable at 90.
+ */
+export function assessStability(history: RestartHistory & { readonly ageSeconds: number }): Stability {
+  const { state, awaitsRestart, ageSeconds } = history;
+  if (state !== 'running' && state !== 'starting') return { isCrashLooping: false };
+  const exits = countExits(history);
+  const hasExitedWithin = (seconds: number): boolean => awaitsRestart || (exits > 0 && Math.abs(ageSeconds) < seconds);
+  const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
+  if (exits > 1 && hasExitedWithin(loopSeconds)) return { isCrashLooping: true };
+  if (hasExitedWithin(STABLE_SECONDS)) return { isCrashLooping: false, isOnProbation: true };
+  return { isCrashLooping: false };
 }
 
 /**
- * Decides whether k3s is in a crash loop. The restart count alone proves nothing, because it outlives the fault, so the
- * age of the process counts too. After five restarts, for example, a running k3s is in a crash loop if it is 3 seconds
- * old, on probation at 30 seconds, and stable at 90.
+ * Reads a service every second after its start, which has reset its restart count. Returns false if k3s is in a crash
+ * loop. A single exit doubles the times of the watch. A slower crash loop is left to the steps that wait for the node.
  */
-export function assessStability({ state, awaitsRestart, restarts, ageSeconds }: RestartHistory): Stability {
-  if (state !== 'running' && state !== 'starting') return { isCrashLooping: false };
-  const hasCrashedWithin = (seconds: number): boolean => restarts > 1 && Math.abs(ageSeconds) < seconds;
-  const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
-  if (awaitsRestart || hasCrashedWithin(loopSeconds)) return { isCrashLooping: true };
-  if (hasCrashedWithin(STABLE_SECONDS)) return { isCrashLooping: false, isOnProbation: true };
-  return { isCrashLooping: false };
+export async function survivesStart(read: () => Promise<RestartHistory>): Promise<boolean> {
+  const sleep = realSleep();
+  let [exits, steady] = [0, 0];
+  for (let second = 0; second < START_SECONDS * (1 + exits) && steady < STEADY_SECONDS * (1 + exits); second += 1) {
+    await sleep(1000);
+    const history = await read();
+    if (assessStability({ ...history, ageSeconds: 0 }).isCrashLooping) return false;
+    steady = history.state === 'running' && countExits(history) === exits ? steady + 1 : 0;
+    exits = countExits(history);
+  }
+  return true;
 }

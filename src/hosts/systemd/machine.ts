@@ -1,4 +1,5 @@
 import type { Host, Role } from '../../fleet/fleet.js';
+import type { RestartHistory } from '../probes/crash-loop.js';
 import { run } from '../remote/command.js';
 import type { Connection } from '../ssh/connection.js';
 import type { K3sService, TextFile } from './config/settings-files.js';
@@ -49,6 +50,12 @@ export async function systemctl(
   seconds?: number,
 ): Promise<string> {
   return run(connection, `read -r unit && systemctl ${command} "$unit"`, [unit], seconds);
+}
+
+/** systemd counts an automatic restart once `RestartSec` has passed, which ends the substate `auto-restart`. */
+export function readRestarts(properties: Unit['properties']): Omit<RestartHistory, 'state'> {
+  const restarts = Number(properties.get('NRestarts')) || 0;
+  return { restarts, awaitsRestart: properties.get('SubState') === 'auto-restart' };
 }
 
 /** Excludes transient units, which some tools use to bootstrap a cluster. */

@@ -32,7 +32,7 @@ import {
   SQLITE_FILE,
 } from './guards.js';
 import { parseJoinFile } from './join-urls/settings.js';
-import { type Machine, persistentUnits, ROLE_DIRECTORY, type Unit } from './machine.js';
+import { type Machine, persistentUnits, ROLE_DIRECTORY, readRestarts, type Unit } from './machine.js';
 import { AGENT_BACKUP } from './role-change/agent-backup.js';
 import { serverLeftovers } from './role-change/server-leftovers.js';
 import { listedSans } from './role-change/tls-sans.js';
@@ -195,10 +195,9 @@ export function observeService(machine: Machine, role: Role): ServiceObservation
   const unit = machine.units.find(({ runs }) => runs === role) ?? machine.units.findLast((each) => each.role === role);
   if (unit === undefined) return { state: 'absent', name: '', guarded: hasGuards(machine), restarts: 0, instance: '' };
   const { properties } = unit;
-  const restarts = Number(properties.get('NRestarts')) || 0;
+  const { restarts, awaitsRestart } = readRestarts(properties);
   const state = classifyUnit(unit, role);
   const ageSeconds = ageSecondsOf(machine, unit);
-  const awaitsRestart = properties.get('SubState')?.startsWith('auto-restart') === true;
   return {
     state,
     ...assessStability({ state, awaitsRestart, restarts, ageSeconds }),

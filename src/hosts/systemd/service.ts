@@ -10,18 +10,15 @@ import { quote, quoteWords } from '../../text/quoting.js';
 import { SET_DATASTORE_ASIDE } from '../data-directory/set-datastore-aside.js';
 import { BACKUP_SECONDS, backUpScript, type SqliteServer } from '../data-directory/sqlite-backup.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pods/pod-processes.js';
+import { survivesStart } from '../probes/crash-loop.js';
 import { readLog } from '../probes/logs.js';
 import { asFailure, HostError, run, toStepResult } from '../remote/command.js';
 import { firstLine } from '../remote/output.js';
 import { findContainerdSocket } from './config/service-settings.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
 import { inspectMachine } from './inspect.js';
-import { type Machine, persistentUnits, systemctl, type Unit } from './machine.js';
+import { type Machine, persistentUnits, readRestarts, systemctl, type Unit } from './machine.js';
 
-/** How long to watch a new process for an early exit. One that is still joining after that counts as started. */
-const START_SECONDS = 20;
-/** A unit that has been active for this long has started. */
-const STEADY_SECONDS = 4;
 const STOP_SECONDS = 120;
 
 export async function startService(machine: Machine, role: Role): Promise<void> {
@@ -70,9 +67,13 @@ export async function restartService(machine: Machine, role: Role, { roleFile }:
 async function restartUnit(machine: Machine, { unit, properties }: Unit): Promise<void> {
   await systemctl(machine, 'reset-failed', unit);
   await systemctl(machine, 'restart --no-block', unit);
-  const hasRestarted = await watchUnit(STOP_SECONDS, async () => {
-    const invocation = await systemctl(machine, 'show --value -p InvocationID', unit);
-    return invocation.trim() !== properties.get('InvocationID');
+  const isNew = async (): Promise<boolean> =>
+    (await systemctl(machine, 'show --value -p InvocationID', unit)).trim() !== properties.get('InvocationID');
+  const hasRestarted = await waitFor(isNew, {
+    sleep: realSleep(),
+    pauseSeconds: 1,
+    attempts: STOP_SECONDS,
+    until: Boolean,
   });
   if (hasRestarted) return watchStart(machine, unit);
   throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
@@ -124,22 +125,16 @@ async function launch(machine: Machine, unit: string): Promise<void> {
 }
 
 async function watchStart(machine: Machine, unit: string): Promise<void> {
-  let steady = 0;
-  await watchUnit(START_SECONDS, async () => {
-    const output = (await systemctl(machine, 'show -p ActiveState -p Result -p NRestarts', unit)).split('\n');
-    if (output.includes('Result=exec-condition')) throw await startError(machine, unit, 'was blocked by its guards');
-    if (output.includes('ActiveState=failed') || !output.includes('NRestarts=0'))
-      throw await startError(machine, unit, 'exited immediately after starting');
-    steady = output.includes('ActiveState=active') ? steady + 1 : 0;
-    return steady >= STEADY_SECONDS;
+  const hasStarted = await survivesStart(async () => {
+    const output = await systemctl(machine, 'show -p ActiveState -p SubState -p Result -p NRestarts', unit);
+    const properties = new Map(output.split('\n').map((line) => line.split('=') as [string, string]));
+    const state = properties.get('ActiveState');
+    if (properties.get('Result') === 'exec-condition')
+      throw await startError(machine, unit, 'was blocked by its guards');
+    if (state === 'failed') throw await startError(machine, unit, 'exited immediately after starting');
+    return { state: state === 'active' ? 'running' : 'starting', ...readRestarts(properties) };
   });
-}
-
-/** Checks after each second until `check` holds. systemd finishes its job regardless, so a cancelled run waits too. */
-async function watchUnit(seconds: number, check: () => Promise<boolean>): Promise<boolean> {
-  const sleep = realSleep();
-  await sleep(1000);
-  return waitFor(check, { sleep, pauseSeconds: 1, attempts: seconds, until: Boolean });
+  if (!hasStarted) throw await startError(machine, unit, 'keeps exiting after its start');
 }
 
 /** Builds an error from the journal's line that is likeliest to hold the cause. */

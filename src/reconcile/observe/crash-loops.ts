@@ -15,8 +15,8 @@ interface Watcher extends Pick<WaitOptions, 'sleep' | 'signal'> {
 const PROBATION = { attempts: 16, pauseSeconds: 5 };
 
 /**
- * Observes a host. One look cannot tell a slow crash loop from a recent repair, so a service that has crashed lately is
- * watched until it exits again or has proved stable.
+ * Observes a host. One look cannot tell a crash loop from a single exit or a recent repair, so a service that has
+ * exited lately is watched until it exits again or has proved stable.
  */
 export async function observeUntilStable(
   host: Host,
@@ -34,7 +34,6 @@ export async function observeUntilStable(
   return waitFor(look, { ...PROBATION, sleep, signal, until: (last) => !isOnProbation(last) });
 }
 
-/** k3s runs after repeated crashes, but not yet for long enough to rule out a crash loop. */
 function isOnProbation(observed: HostObservation): boolean {
   const services = observed.kind === 'reached' ? valueOr(observed.services, null) : null;
   return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;

@@ -114,8 +114,8 @@ export interface ServiceObservation {
   /** k3s keeps exiting. The state is `starting`, or `running` for the moment between a start and the next exit. */
   readonly isCrashLooping?: boolean | undefined;
   /**
-   * k3s runs after repeated crashes, but not yet long enough to rule out a slow crash loop. The run watches such a
-   * service for a while.
+   * k3s has exited lately, and has not yet run for long enough to rule out a crash loop. The run watches such a service
+   * for a while.
    */
   readonly isOnProbation?: boolean;
   /** Changes with every start, so that a step can detect a service that was started after it was observed. */

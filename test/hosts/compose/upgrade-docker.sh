@@ -23,5 +23,5 @@ case $* in
   'run --rm -i '*) echo "version k3s version $8 (0abc)" ;;
   'run '*) echo "k3s version $7 (0abc)" ;;
   'inspect --type container '*) [ ! -e inspection ] || cat inspection ;;
-  'inspect --format {{.RestartCount}} '*) echo 0 ;;
+  *RestartCount*) echo running 0 ;;
 esac

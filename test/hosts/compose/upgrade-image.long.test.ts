@@ -10,10 +10,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { checkImages } from '../../../src/preflight/starts.js';
 import { known } from '../../../src/state/observed/known.js';
+import * as waitModule from '../../../src/system/wait.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { PREVIOUS_IMAGE } from '../../upgrade/releases.js';
@@ -41,6 +42,7 @@ async function agent({ env = OLD_ENV, project = BUILT, images = { node: OLD } as
   write('.env', env);
   write('project', project);
   write('container', OLD);
+  vi.spyOn(waitModule, 'realSleep').mockReturnValue(async () => {});
   const run = async (script: string) => {
     const noDelay = 'request=; sleep() { [ -z "$request" ] || exec sleep "$@"; }';
     const options = { encoding: 'utf8', env: { PATH: `${dir}:/usr/bin:/bin` } } as const;

@@ -6,21 +6,24 @@ import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspe
 import { buildObservation } from '../../../src/hosts/systemd/observation.js';
 import { cleanAgent } from '../../../src/hosts/systemd/role-change/server-leftovers.js';
 import { systemd } from '../../../src/hosts/systemd/runtime.js';
-import { valueOr } from '../../../src/state/observed/known.js';
 import { CONFIG, DATA, machineOf, UNITS } from './machine.js';
 
 const unit = (role: keyof typeof UNITS, ...properties: readonly string[]) => ({
   [`unit ${UNITS[role].replace(/.*\//, '')}`]: [`FragmentPath=${UNITS[role]}`, ...properties].join('\n'),
 });
+const AWAITS_RESTART = 'activating\nSubState=auto-restart';
 const RUNS_AGENT = { 'runs k3s-agent.service': 'k3s agent' };
 
 test.each([
-  { name: 'waits for its restart', state: 'activating\nSubState=auto-restart', restarts: 0, age: 1, loops: true },
-  { name: 'has just been restarted again', state: 'active', restarts: 5, age: 1, loops: true },
-  { name: 'was restarted once', state: 'active', restarts: 1, age: 1, loops: false },
-  { name: 'has recovered', state: 'active', restarts: 50, age: 100, loops: false },
-  { name: 'waits for a server', state: 'activating', restarts: 0, age: 20, loops: false },
-])('an agent that $name is in a crash loop: $loops', async ({ state, restarts, age, loops }) => {
+  { name: 'awaits its first restart', state: AWAITS_RESTART, restarts: 0, age: 900, is: 'on probation' },
+  { name: 'has its first restart queued', state: `${AWAITS_RESTART}-queued`, restarts: 1, age: 1, is: 'on probation' },
+  { name: 'is starting after one restart', state: 'activating', restarts: 1, age: 20, is: 'on probation' },
+  { name: 'was restarted once', state: 'active', restarts: 1, age: 1, is: 'on probation' },
+  { name: 'awaits its second restart', state: AWAITS_RESTART, restarts: 1, age: 900, is: 'in a crash loop' },
+  { name: 'has just been restarted again', state: 'active', restarts: 5, age: 1, is: 'in a crash loop' },
+  { name: 'has recovered', state: 'active', restarts: 50, age: 100, is: 'stable' },
+  { name: 'waits for a server', state: 'activating', restarts: 0, age: 20, is: 'stable' },
+])('an agent that $name is $is', async ({ state, restarts, age, is }) => {
   const properties = unit(
     'agent',
     `ActiveState=${state}`,
@@ -29,7 +32,8 @@ test.each([
   );
   const files = { ...properties, ...RUNS_AGENT, facts: `uptime ${500 + age}.00 1.00` };
   const { services } = buildObservation(await machineOf(4, 'agent', { files }));
-  expect(valueOr(services, null)?.agent.isCrashLooping).toBe(loops);
+  const { isCrashLooping, isOnProbation = false } = services.value.agent;
+  expect([isCrashLooping, isOnProbation]).toEqual([is === 'in a crash loop', is === 'on probation']);
 });
 
 test.each([

@@ -59,18 +59,20 @@ test('an unreachable agent is matched with the Node that has its address', () =>
 
 test.each([
   { name: 'exits again', lifetime: 30, isCrashLooping: true, seconds: 15 },
+  { name: 'exits a second time', restarts: 1, lifetime: 50, isCrashLooping: true, seconds: 35 },
+  { name: 'has exited only once', restarts: 1, lifetime: Infinity, isCrashLooping: false, seconds: 45 },
   { name: 'keeps running', lifetime: Infinity, isCrashLooping: false, seconds: 45 },
   { name: 'outlasts a cancelled run', lifetime: 30, cancelsAt: 15_000, isCrashLooping: false, seconds: 15 },
 ])(
   'a service that has crashed lately is watched: it $name',
-  async ({ lifetime, cancelsAt, isCrashLooping, seconds }) => {
+  async ({ restarts = 2, lifetime, cancelsAt, isCrashLooping, seconds }) => {
     let now = 0;
     const cancel = new AbortController();
     const agent = () => {
       const elapsed = 15 + now / 1000;
       const history = {
         state: 'running',
-        restarts: 2 + Math.floor(elapsed / lifetime),
+        restarts: restarts + Math.floor(elapsed / lifetime),
         ageSeconds: elapsed % lifetime,
       };
       return { ...history, ...assessStability({ ...history, awaitsRestart: false }) };

@@ -159,6 +159,11 @@ export function confirmationKey(step: Step): string {
   return JSON.stringify(SHOWN_FIELDS.map((field) => fields[field] ?? null));
 }
 
+/** The time that `restart-service` may take on a host, including the stop of k3s and any copy of its datastore. */
+export function restartSeconds({ backsUp }: { readonly backsUp?: true }): number {
+  return backsUp ? 300 : 180;
+}
+
 /** Selects steps by their action or by a property. */
 export type StepSelector = Action | StepTest;
 

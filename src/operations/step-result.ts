@@ -18,6 +18,8 @@ type Outcome =
       readonly reason: string;
       /** Set if the time limit ended the step. Some callers tolerate that, but no other failure. */
       readonly hasTimedOut?: true;
+      /** Set if the step has lost its connection to the host. */
+      readonly wasDisconnected?: true;
     };
 
 export const OK: StepResult = { ok: true };

@@ -135,7 +135,7 @@ interface StopService {
 }
 
 /** Recreates the service with the guards, and starts it from its existing datastore. */
-interface RestartService {
+export interface RestartService {
   readonly action: 'restart-service';
   readonly role: Role;
   /** Set in an upgrade: the k3s version that is installed for the restart. */
@@ -151,6 +151,8 @@ interface RestartService {
    * step stages it, from the binary or image that the host has kept if there is one.
    */
   readonly replacesFailed?: true;
+  /** The deadline that the run has recorded for this restart, in milliseconds since 1970. */
+  readonly deadline?: number;
   /** As for `start-service`. */
   readonly restoresApi?: true;
   /** Set if the restart activates pending settings in a rollout. The plan's purpose and a rollback depend on that. */

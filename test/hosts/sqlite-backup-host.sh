@@ -2,7 +2,10 @@
 # `docker` and `systemctl` for one server, whose files are in HOME. The file `running` holds the release that runs.
 cd "$HOME" || exit 1
 case $* in
-  'stop '*) rm -f running && echo flushed >>data/server/db/state.db ;;
+  'stop '*)
+    rm -f running && echo flushed >>data/server/db/state.db
+    while [ -e stops-slowly ]; do echo stopping >&2 && sleep 0.1; done
+    ;;
   'start '* | 'restart '*) [ ! -e fails-start ] && bin/k3s >started && mv started running ;;
   *MainPID*) [ -e running ] || echo 0 ;;
   *State.Running*) [ -e running ] || echo false ;;

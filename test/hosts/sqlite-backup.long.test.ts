@@ -1,11 +1,10 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
-import { text } from 'node:stream/consumers';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as projectModule from '../../src/hosts/compose/inspect-project.js';
 import { compose } from '../../src/hosts/compose/runtime.js';
-import { frame } from '../../src/hosts/ssh/script-frame.js';
+import { asFailure } from '../../src/hosts/remote/command.js';
+import { createConnector } from '../../src/hosts/ssh/connection.js';
 import * as machineModule from '../../src/hosts/systemd/inspect.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import { unknown } from '../../src/state/observed/known.js';
@@ -48,7 +47,7 @@ describe.runIf(isLinux).each([
   ['Compose', compose],
   ['systemd', systemd],
 ])('under %s', (_, runtime) => {
-  async function server(shell = 'sh') {
+  async function server(shell = 'sh', limit = Infinity) {
     const dir = await temporaryFolder('sqlite-backup');
     onTestFinished(() => rmSync(dir, { recursive: true }));
     const sh = (script: string) => execFileSync('sh', ['-ec', script], { cwd: dir, encoding: 'utf8' }).trim();
@@ -63,29 +62,28 @@ describe.runIf(isLinux).each([
     program('.k3s.staged', `echo 'k3s version ${NEW} (0abc)'`);
     sh('bin/k3s >running');
 
-    let disconnect = () => {};
+    // The connector is real, and so is the end of its connection.
+    const connector = createConnector({ temp: dir, privateKeys: [], knownHosts: null, sshUser: null });
+    onTestFinished(() => connector.close());
+    const local = connector.connect('n1', { type: 'local', become: false });
+    const exports = `export PATH='${dir}/bin:/usr/bin:/bin' HOME='${dir}' CONTAINER_SHELL=${shell}\n`;
     const connection = {
-      async run(script: string, input: string, seconds: number) {
-        const env = { PATH: `${dir}/bin:/usr/bin:/bin`, HOME: dir, CONTAINER_SHELL: shell };
-        const child = spawn('sh', ['-s', dir], { env });
-        child.stdin.write(frame(script, input, seconds, 'mark'));
-        disconnect = () => child.stdin.end();
-        const [stdout, stderr, [code]] = await Promise.all([
-          text(child.stdout),
-          text(child.stderr),
-          once(child, 'exit'),
-        ]);
-        return { kind: code === 0 ? 'done' : 'exited', code, stdout, stderr };
-      },
+      run: (script: string, input: string, seconds: number, options?: { outlivesConnection: boolean }) =>
+        local.run(exports + script, input, Math.min(seconds, limit), options),
     };
     const [host] = sketchFleet('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
     vi.spyOn(waitModule, 'realSleep').mockReturnValue(async () => {});
     const machine = await machineOf(1, 'server', {
-      files: { [UNITS.server]: `[Service]\nExecStart=${dir}/bin/k3s server\n` },
+      files: {
+        [UNITS.server]: `[Service]\nExecStart=${dir}/bin/k3s server\n`,
+        'unit k3s.service': `ActiveState=active\nFragmentPath=${UNITS.server}\nExecCondition=fleet-role-is.sh`,
+      },
     });
     vi.spyOn(machineModule, 'inspectMachine').mockResolvedValue({
       ...machine,
       isWritable: true,
+      // Otherwise a restart would install the guards in this machine's /etc.
+      hasCollectionGuards: true,
       connection,
       dataDir: `${dir}/data`,
     });
@@ -94,9 +92,11 @@ describe.runIf(isLinux).each([
     return {
       sh,
       program,
-      disconnect: () => disconnect(),
+      disconnect: () => connector.close(),
       execute: (step: object = UPGRADE) =>
-        runtime.executeStep({ connection, host }, { role: 'server', backsUp: true, ...step }, observed, null),
+        runtime
+          .executeStep({ connection, host }, { role: 'server', backsUp: true, ...step }, observed, null)
+          .catch(asFailure),
       running: () => sh("[ ! -e running ] || cut -d ' ' -f 3 running"),
       backups: () => sh(`cd ${DB}; ls -d fleet-role-backup-*`).split('\n'),
     };
@@ -152,15 +152,33 @@ describe.runIf(isLinux).each([
     expect([running(), backups(), sh('cat .env')]).toEqual([OLD, EARLIER, '']);
   });
 
-  test('the old release starts again if the connection ends during the copy', async () => {
-    const { execute, program, running, backups, sh, disconnect } = await server();
+  test.each([
+    ['with a backup', UPGRADE, 4],
+    ['without a backup', { ...UPGRADE, backsUp: undefined }, 3],
+  ])('an upgrade %s finishes if the connection ends during the stop', async (_, step, copies) => {
+    const { execute, running, backups, sh, disconnect } = await server();
+    sh('touch stops-slowly');
+    const result = execute(step);
+    await expect.poll(running, { timeout: 10_000 }).toBe('');
+    await disconnect();
+    expect(await result).toMatchObject({ ok: false, wasDisconnected: true });
+    sh('rm stops-slowly');
+    await expect.poll(running, { timeout: 10_000 }).toBe(NEW);
+    expect(new Set([...EARLIER, ...backups()]).size).toBe(copies);
+  });
+
+  test.each([
+    ['a restart reaches its time limit', UPGRADE],
+    ['the stop before a migration loses its connection', { action: 'stop-service' }],
+  ])('the old release starts again if %s during the copy', async (_, step) => {
+    const { execute, program, running, backups, sh, disconnect } = await server('sh', step === UPGRADE ? 4 : Infinity);
     // Like a container, this copy ignores SIGTERM. The start outlasts the supervisor's SIGKILL.
-    program('cp', 'trap "" TERM; touch ~/copying; sleep 5');
+    program('cp', 'trap "" TERM; touch ~/copying; sleep 30');
     program('k3s', `sleep 1.5; echo 'k3s version ${OLD} (0abc)'`);
-    const result = execute();
+    const result = execute(step);
     await expect.poll(() => sh('ls'), { timeout: 10_000 }).toContain('copying');
     expect(running()).toBe('');
-    disconnect();
+    if (step !== UPGRADE) await disconnect();
     expect(await result).not.toHaveProperty('backup');
     await expect.poll(running, { timeout: 10_000 }).toBe(OLD);
     expect(backups()).toEqual(EARLIER);

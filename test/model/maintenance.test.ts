@@ -74,6 +74,17 @@ describe.each([
   });
 });
 
+test('the host gets the deadline that is recorded for its restart', async () => {
+  const fleet = new MaintainedFleet();
+  let deadline: number | undefined;
+  const beforeStep = (state, step) => {
+    if (step.action === 'restart-service') deadline = step.deadline;
+    return state;
+  };
+  await fleet.run('upgrade', { beforeStep, killedAt: () => deadline !== undefined });
+  expect(fleet.record?.active).toMatchObject({ host: 'n2', deadline: deadline ?? 'missing' });
+});
+
 describe('a command', () => {
   const failure = (reason: string) => ({ result: 'failed', failures: [{ reason: saying(reason) }] });
   const refusal = (text: string) => ({

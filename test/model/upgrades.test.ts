@@ -31,6 +31,19 @@ describe.each([
     },
   );
 
+  test('a rollback does not overlap a restart that has lost its connection', async () => {
+    const { merge, breakRelease, running } = fleet();
+    breakRelease(PATCH);
+    const deadlines: number[] = [];
+    await merge(PATCH, {
+      inject: (step) =>
+        step.action === 'restart-service' && deadlines.push(step.deadline) === 1 ? 'disconnected' : undefined,
+    });
+    expect(deadlines).toHaveLength(2);
+    expect(deadlines[1] - deadlines[0]).toBeGreaterThanOrEqual(180_000);
+    expect(new Set(running())).toEqual(new Set([OLD]));
+  });
+
   test('a crashed server goes first after a new snapshot, but not two releases ahead of its peers', async () => {
     const { merge, declare, upgrade } = fleet();
     await merge(

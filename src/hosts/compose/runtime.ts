@@ -9,6 +9,7 @@ import { type RestartHistory, survivesStart } from '../probes/crash-loop.js';
 import { buildRecoveryFile } from '../recovery/files.js';
 import { asFailure, onHostError, run, toStepResult } from '../remote/command.js';
 import { fieldIn } from '../remote/output.js';
+import { runRestart } from '../remote/restart.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { writeRoleFilesScript } from './files.js';
@@ -98,7 +99,9 @@ async function inspectAndExecute(
 
   const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
   const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
-  if ('script' in work && (step.action === 'start-service' || step.action === 'restart-service'))
+  if ('script' in work && step.action === 'restart-service')
+    return watchStart(own, step, await runRestart(own.connection, projectPreamble(own.host) + work.script, step));
+  if ('script' in work && step.action === 'start-service')
     return watchStart(own, step, await runInProject(own, work.script, work.seconds ?? 60));
   const result = 'script' in work ? await runStep(own, work.script, work.seconds) : work.result;
   if (!result.ok || step.action !== 'prepare-service') return result;
@@ -119,8 +122,8 @@ async function watchStart(
   const id = fieldIn(start.stdout, 'started');
   const inspect = [...dockerCommand(own.host), 'inspect', '--format', '{{.State.Status}} {{.RestartCount}}', id];
   const read = async (): Promise<RestartHistory> => {
-    const [status = '', count = 0] = (await run(own.connection, inspect.map(quote).join(' '))).split(' ');
-    return { state: 'running', ...readRestarts(status, Number(count)) };
+    const [status = '', count] = (await run(own.connection, inspect.map(quote).join(' '))).split(' ');
+    return { state: 'running', ...readRestarts(status, Number(count) || 0) };
   };
   const crashed = failed(`The k3s container keeps exiting after its start. Run "docker logs ${id}" for details.`);
   return { ...result, ...(await survivesStart(read).then((hasStarted) => (hasStarted ? OK : crashed), asFailure)) };

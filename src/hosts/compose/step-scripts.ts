@@ -201,7 +201,7 @@ function restartService(context: WorkContext, step: StepOf<'restart-service'>): 
     if (project.containers.server === null) return NO_SERVER_TO_BACK_UP;
     recreate = stopAndBackUpScript(project.containers.server, recreate, step.keepsBackups);
   }
-  return { script: requireImage + recreate + START, seconds: BUILD_SECONDS };
+  return { script: requireImage + recreate + START };
 }
 
 /** On a Mac, only a container can reach the server's volumes. */

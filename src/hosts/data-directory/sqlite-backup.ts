@@ -1,9 +1,10 @@
 // Backs up a SQLite datastore under either runtime. The server is the cluster's only one, so a single script stops it,
-// copies the files and installs any new release. If that script fails or loses its connection, it starts k3s again.
+// copies the files and installs any new release. If that script fails or is ended, it starts k3s again.
 
 import { quote } from '../../text/quoting.js';
 import { remoteScript } from '../remote/script.js';
 
+/** For the stop before a migration. A restart has a time limit of its own. */
 export const BACKUP_SECONDS = 900;
 
 export interface SqliteServer {

@@ -35,7 +35,11 @@ export async function run(
   input: readonly string[] = [],
   seconds = 30,
 ): Promise<string> {
-  const result = await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds);
+  return outputOf(await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds));
+}
+
+/** Throws a HostError unless the script has succeeded. */
+export function outputOf(result: Result): string {
   if (result.kind === 'done') return result.stdout;
   if (result.kind === 'unreachable') throw new HostError(result.message, result);
   if (result.kind === 'exited') throw new CommandError(firstLine(result.stderr) || `exit status ${result.code}`);
@@ -60,7 +64,10 @@ export function onHostError<T>(toResult: (error: HostError) => T): (error: unkno
   };
 }
 
-export const asFailure = onHostError<StepResult>(({ message }) => failed(message));
+const failure = (reason: string, wasDisconnected: boolean): StepResult =>
+  wasDisconnected ? { ok: false, reason, wasDisconnected } : failed(reason);
+
+export const asFailure = onHostError(({ message, unreachable }) => failure(message, unreachable !== null));
 /** The reason becomes part of another sentence, so it loses its full stop. */
 export const asUnknown = onHostError<Known<never>>(({ message }) => unknown(message.replace(/\.$/, '')));
 
@@ -86,7 +93,7 @@ export function describeFailure(result: Exclude<Result, { kind: 'done' }>): stri
 
 /** The result of a step's script. It names any backup that the script has made, even if a later command failed. */
 export function toStepResult(result: Result): StepResult {
-  const outcome = result.kind === 'done' ? OK : failed(`${describeFailure(result)}.`);
+  const outcome = result.kind === 'done' ? OK : failure(`${describeFailure(result)}.`, result.kind === 'unreachable');
   const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
   return backup === undefined ? outcome : { ...outcome, backup };
 }
@@ -101,8 +108,8 @@ const CONFIRM_SECONDS = 60;
 export function confirmingTimeouts(connection: Connection): Connection {
   return {
     ...connection,
-    async run(script, stdin, seconds) {
-      const result = await connection.run(script, stdin, seconds);
+    async run(...args) {
+      const result = await connection.run(...args);
       if (result.kind !== 'timed-out') return result;
       const check = await connection.run(':', '', CONFIRM_SECONDS);
       return check.kind === 'unreachable' ? check : result;

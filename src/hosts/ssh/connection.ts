@@ -16,7 +16,7 @@ import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.j
 import { answered, loginFailure, oneLine, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
 import { Process, type ProcessResult } from './process.js';
-import { frame } from './script-frame.js';
+import { frame, frameToFinish } from './script-frame.js';
 import { type Question, Session } from './session.js';
 import {
   CHECK_PASSWORD,
@@ -40,9 +40,9 @@ export interface Connection {
   /**
    * Runs `script` with the host's `sh` and kills it after `seconds`. `$1` is the connecting user's home directory. The
    * script and `stdin` are sent verbatim over standard input and never appear on a command line. `stdin` must not
-   * contain NUL. A missing final newline is added.
+   * contain NUL. A missing final newline is added. A disconnect kills the script too, unless it `outlivesConnection`.
    */
-  run(script: string, stdin: string, seconds: number): Promise<Result>;
+  run(script: string, stdin: string, seconds: number, options?: { outlivesConnection: boolean }): Promise<Result>;
   /**
    * Like `run`, for a script that answers each question on its input and changes nothing. The script keeps running for
    * the next question. A question may be asked twice.
@@ -103,11 +103,12 @@ export function createConnector(options: ConnectorOptions): Connector {
         const failure = signal.aborted ? SHUTTING_DOWN : result;
         return { ...failure, message: `${name}: ${failure.message}` };
       };
-      const run: Connection['run'] = (script, stdin, seconds) =>
+      const run: Connection['run'] = (script, stdin, seconds, runOptions) =>
         afterLogin(() =>
           inShell(async (shell, prefix) => {
             const mark = `fleet-role-${randomUUID()}`;
-            const result = await start(shell).exchange(prefix + frame(script, stdin, seconds, mark), seconds);
+            const framed = (runOptions?.outlivesConnection ? frameToFinish : frame)(script, stdin, seconds, mark);
+            const result = await start(shell).exchange(prefix + framed, seconds);
             return parseFramedResult(result, mark, seconds);
           }),
         );

@@ -21,8 +21,13 @@ const PATHS = [
  * - The supervisor runs in a new shell: bash before 5.0 can crash if it duplicates the descriptor that it reads from.
  */
 export function frame(script: string, stdin: string, seconds: number, mark: string): string {
-  const lines = stdin === '' || stdin.endsWith('\n') ? stdin : `${stdin}\n`;
-  return supervised('once', `{\n${script}\n} <<'${mark}-data'\n${lines}${mark}-data`, seconds, mark);
+  return supervised('watched', withInput(script, stdin, mark), seconds, mark);
+}
+
+/** Like `frame`, but only `seconds` end the script, and its output comes at its end. */
+export function frameToFinish(script: string, stdin: string, seconds: number, mark: string): string {
+  const work = `work() {\nsh -s "$1" <<'${mark}-work'\n${withInput(script, stdin, mark)}\n${mark}-work\n}\n`;
+  return unwatched(work + readScript('finish.sh'), seconds, mark);
 }
 
 /**
@@ -30,15 +35,28 @@ export function frame(script: string, stdin: string, seconds: number, mark: stri
  * because until then the shell may read ahead.
  */
 export function frameSession(script: string, seconds: number, mark: string): string {
-  const definitions = `lifetime=${Math.ceil(seconds)}\nserve() {\n${script}\n}\n`;
-  return supervised('session', definitions + readScript('session.sh'), seconds, mark);
+  return unwatched(`serve() {\n${script}\n}\n${readScript('session.sh')}`, seconds, mark);
+}
+
+function withInput(script: string, stdin: string, mark: string): string {
+  const lines = stdin === '' || stdin.endsWith('\n') ? stdin : `${stdin}\n`;
+  return `{\n${script}\n} <<'${mark}-data'\n${lines}${mark}-data`;
+}
+
+function unwatched(script: string, seconds: number, mark: string): string {
+  return supervised(
+    'unwatched',
+    `lifetime=${Math.ceil(seconds)}\n${readScript('lifetime.sh')}${script}`,
+    seconds,
+    mark,
+  );
 }
 
 function readScript(name: string): string {
   return asset(`hosts/ssh/${name}`).replace(/^ *#.*\n/gm, '');
 }
 
-function supervised(mode: 'once' | 'session', script: string, seconds: number, mark: string): string {
+function supervised(mode: 'watched' | 'unwatched', script: string, seconds: number, mark: string): string {
   return `{
 PATH=$PATH:${PATHS} LC_ALL=C
 export PATH LC_ALL

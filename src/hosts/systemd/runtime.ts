@@ -2,8 +2,8 @@ import type { Role } from '../../fleet/fleet.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { assertNever } from '../../messages/errors.js';
 import type { RoleFile } from '../../operations/host-files.js';
-import type { HostAction, WriteIdentity } from '../../operations/step.js';
-import { OK, type StepResult } from '../../operations/step-result.js';
+import type { HostAction, RestartService, WriteIdentity } from '../../operations/step.js';
+import { OK } from '../../operations/step-result.js';
 import type { HostObservation, ReachedHost } from '../../state/observed/host.js';
 import { known } from '../../state/observed/known.js';
 import { UNAFFECTED_STORAGE } from '../../state/volumes.js';
@@ -43,15 +43,7 @@ import {
   stopWithBackup,
 } from './service.js';
 import { newRoleToken, restartToken } from './start-token.js';
-import {
-  type Installation,
-  inspectBinary,
-  installBinary,
-  prepareInstallScript,
-  type Replacement,
-} from './upgrade-binary.js';
-
-type Restart = Extract<HostAction, { readonly action: 'restart-service' }>;
+import { type Installation, inspectBinary, prepareInstallScript } from './upgrade-binary.js';
 
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
 export const systemd: Runtime = {
@@ -65,7 +57,8 @@ export const systemd: Runtime = {
     const obstacle = explainUnchangeable(machine);
     if (obstacle !== null) throw new HostError(`${host.name} cannot be changed. ${obstacle}`);
     if (step.action === 'stop-service' && step.backsUp) return stopWithBackup(machine, observed);
-    if (step.action === 'restart-service' && step.backsUp) return upgradeWithBackup(machine, step);
+    if (step.action === 'restart-service' && step.backsUp)
+      return restartWithBackup(machine, await withInstallation(machine, step), step.keepsBackups);
     await executeAction(machine, step, observed, (role) => inspectTemplate(peer, role));
     return OK;
   },
@@ -116,7 +109,7 @@ function inspectForChecks({ connection, host, inspections }: ConnectedHost): Pro
 
 function describeInstallation(
   machine: Machine,
-  { role, version = '' }: Pick<Restart, 'role' | 'version'>,
+  { role, version = '' }: Pick<RestartService, 'role' | 'version'>,
 ): Installation {
   const { host, connection, dataDir } = machine;
   // The inventory's checksum is that of the declared release, and not of the one that a rollback puts back.
@@ -124,18 +117,16 @@ function describeInstallation(
   return { name: host.name, connection, dataDir, pin, program: observeService(machine, role).program ?? 'k3s' };
 }
 
-/** Null unless the step installs a release. */
-function describeReplacement(machine: Machine, step: Restart): Replacement | null {
+/** Adds the script that installs the step's release. With `--command`, a later step does that instead. */
+async function withInstallation(
+  machine: Machine,
+  step: RestartService,
+): Promise<RestartService & { readonly install: string }> {
   const { role, version, keepsRelease, replacesFailed } = step;
+  if (version === undefined) return { ...step, install: ':' };
   const isCrashing = replacesFailed === true || observeService(machine, role).isCrashLooping === true;
-  return version === undefined ? null : { version, keepsRelease, isCrashing };
-}
-
-/** Without a `version`, the operator's command installs the release in a later step. */
-async function upgradeWithBackup(machine: Machine, step: Restart): Promise<StepResult> {
-  const replacement = describeReplacement(machine, step);
-  const install = replacement ? await prepareInstallScript(describeInstallation(machine, step), replacement) : ':';
-  return restartWithBackup(machine, install, step.keepsBackups);
+  const replacement = { version, keepsRelease, isCrashing };
+  return { ...step, install: await prepareInstallScript(describeInstallation(machine, step), replacement) };
 }
 
 /** The peer from which a host copies its configuration for `role`. Null unless that peer runs under systemd too. */
@@ -153,11 +144,8 @@ async function executeAction(
   switch (step.action) {
     case 'install-guards':
       return installGuards(machine);
-    case 'restart-service': {
-      const replacement = describeReplacement(machine, step);
-      if (replacement !== null) await installBinary(describeInstallation(machine, step), replacement);
-      return restartService(machine, step.role, observed);
-    }
+    case 'restart-service':
+      return restartService(machine, step.role, observed, await withInstallation(machine, step));
     case 'clean-agent':
       return cleanAgent(machine, await templateFor('agent'), step.flags);
     case 'purge-keys':

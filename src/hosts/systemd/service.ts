@@ -12,8 +12,9 @@ import { BACKUP_SECONDS, backUpScript, type SqliteServer } from '../data-directo
 import { releaseVirtualAddressScript, stopPodsScript } from '../pods/pod-processes.js';
 import { survivesStart } from '../probes/crash-loop.js';
 import { readLog } from '../probes/logs.js';
-import { asFailure, HostError, run, toStepResult } from '../remote/command.js';
+import { asFailure, HostError, outputOf, run, toStepResult } from '../remote/command.js';
 import { firstLine } from '../remote/output.js';
+import { type RestartLimit, runRestart } from '../remote/restart.js';
 import { findContainerdSocket } from './config/service-settings.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
 import { inspectMachine } from './inspect.js';
@@ -22,18 +23,34 @@ import { type Machine, persistentUnits, readRestarts, systemctl, type Unit } fro
 const STOP_SECONDS = 120;
 
 export async function startService(machine: Machine, role: Role): Promise<void> {
+  const { unit, runs } = await prepareStart(machine, role);
+  if (runs === role) return;
+  // A start would wait for a pending automatic restart, so the unit is stopped first.
+  await run(machine.connection, `systemctl stop ${quote(unit)} || exit 1\n${startScript(unit)}`, [], STOP_SECONDS);
+  await watchStart(machine, unit);
+}
+
+/** Returns the unit of `role`, once it is guarded and enabled. */
+async function prepareStart(machine: Machine, role: Role): Promise<Unit> {
   const other = machine.units.find(({ runs }) => runs !== null && runs !== role);
   if (other !== undefined)
     throw new HostError(
       `${other.unit} is still running k3s ${other.runs}, which uses the same ports and data. Stop it, then retry.`,
     );
   const found = findUnitToStart(machine, role);
-  const { unit } = found;
   // The unit may be new, or use a different data directory than the installed guards.
   if (!isGuarded(found) || !hasGuards(machine)) await installGuards(machine);
-  await systemctl(machine, 'enable', unit);
-  if (found.runs === role) return;
-  await launch(machine, unit);
+  await systemctl(machine, 'enable', found.unit);
+  return found;
+}
+
+/**
+ * If another unit refers to this one, the restart count and start limit of an earlier crash loop survive a stop, so they
+ * are reset. Otherwise systemd has unloaded the unit, and reset-failed fails harmlessly. A server that cannot join never
+ * signals readiness, so a blocking start would hang.
+ */
+function startScript(unit: string, verb: 'start' | 'restart' = 'start'): string {
+  return `systemctl reset-failed ${quote(unit)} 2>/dev/null; systemctl ${verb} --no-block ${quote(unit)}`;
 }
 
 function findUnitToStart(machine: Machine, role: Role): Unit {
@@ -45,28 +62,44 @@ function findUnitToStart(machine: Machine, role: Role): Unit {
   return found;
 }
 
+/** `install` is a script that installs a release. */
+type Restart = RestartLimit & { readonly install: string };
+
 /** If the role file does not allow the role, as on a fenced host, the service is stopped and stays down. */
-export async function restartService(machine: Machine, role: Role, { roleFile }: ReachedHost): Promise<void> {
+export async function restartService(
+  machine: Machine,
+  role: Role,
+  { roleFile }: ReachedHost,
+  restart: Restart = { install: ':' },
+): Promise<void> {
+  const installAndRun = async (...commands: readonly string[]): Promise<void> => {
+    const script = [restart.install, ...commands].map((each) => `${each} || exit 1\n`).join('');
+    outputOf(await runRestart(machine.connection, script, restart));
+  };
   const units = findUnitsInRole(machine, role);
   if (!units.every(isGuarded)) {
     await installGuards(machine);
     // A drop-in takes effect on daemon-reload, so an etcd member is not interrupted for it.
-    if (role === 'server') return;
+    if (role === 'server') return installAndRun();
   }
   const active = persistentUnits(machine).find(
     (each) => each.runs === role && each.properties.get('ActiveState') === 'active',
   );
   const isOnlyServerUnit = role === 'server' && roleFile === role && units.length === 1;
-  if (isOnlyServerUnit && active !== undefined) return restartUnit(machine, active);
-  for (const { unit } of units) await systemctl(machine, 'stop', unit, 120);
+  if (isOnlyServerUnit && active !== undefined) {
+    // systemd finishes this job however long the stop takes, so a server is not left stopped.
+    await installAndRun(startScript(active.unit, 'restart'));
+    return watchRestart(machine, active);
+  }
+  const stops = units.map(({ unit }) => `systemctl stop ${quote(unit)}`);
   const mayStart = (roleFile ?? role) === role;
-  if (mayStart) await startService(await inspectMachine(machine.connection, machine.host), role);
+  if (!mayStart) return installAndRun(...stops);
+  const { unit } = await prepareStart(await inspectMachine(machine.connection, machine.host), role);
+  await installAndRun(...stops, startScript(unit));
+  await watchStart(machine, unit);
 }
 
-/** systemd finishes this job even if the run is killed, so a server is not left stopped. */
-async function restartUnit(machine: Machine, { unit, properties }: Unit): Promise<void> {
-  await systemctl(machine, 'reset-failed', unit);
-  await systemctl(machine, 'restart --no-block', unit);
+async function watchRestart(machine: Machine, { unit, properties }: Unit): Promise<void> {
   const isNew = async (): Promise<boolean> =>
     (await systemctl(machine, 'show --value -p InvocationID', unit)).trim() !== properties.get('InvocationID');
   const hasRestarted = await waitFor(isNew, {
@@ -79,11 +112,11 @@ async function restartUnit(machine: Machine, { unit, properties }: Unit): Promis
   throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
 }
 
-/** Restarts a SQLite server. `install` is a script, which runs between the backup and the start. */
-export async function restartWithBackup(machine: Machine, install: string, keepsEarlier = false): Promise<StepResult> {
+/** Restarts a SQLite server. The installation comes between the backup and the start. */
+export async function restartWithBackup(machine: Machine, restart: Restart, keepsEarlier = false): Promise<StepResult> {
   const server = describeSqliteServer(machine);
-  const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`, keepsEarlier);
-  const result = toStepResult(await machine.connection.run(script, '', BACKUP_SECONDS));
+  const script = backUpScript(server, `${restart.install} || exit 1\n${server.start} || exit 1`, keepsEarlier);
+  const result = toStepResult(await runRestart(machine.connection, script, restart));
   if (!result.ok) return result;
   const started = await watchStart(machine, findUnitToStart(machine, 'server').unit).then(() => OK, asFailure);
   return { ...result, ...started };
@@ -97,31 +130,19 @@ export async function stopWithBackup(machine: Machine, observed: ReachedHost): P
 
 function describeSqliteServer(machine: Machine): SqliteServer {
   const units = findUnitsInRole(machine, 'server').map(({ unit }) => quote(unit));
-  const unit = quote(findUnitToStart(machine, 'server').unit);
+  const { unit } = findUnitToStart(machine, 'server');
   return {
     dataDir: machine.dataDir,
     shell: 'sh',
     stop: `systemctl stop ${units.join(' ')}`,
-    isStopped: `[ "$(systemctl show --value -p MainPID ${unit})" = 0 ]`,
-    // `launch` explains both commands.
-    start: `systemctl reset-failed ${unit} 2>/dev/null; systemctl start --no-block ${unit}`,
+    isStopped: `[ "$(systemctl show --value -p MainPID ${quote(unit)})" = 0 ]`,
+    start: startScript(unit),
   };
 }
 
 /** The units that run k3s in `role`, and the stopped ones that would. */
 function findUnitsInRole({ units }: Machine, role: Role): readonly Unit[] {
   return units.filter((unit) => unit.runs === role || (unit.runs === null && unit.role === role));
-}
-
-async function launch(machine: Machine, unit: string): Promise<void> {
-  // The unit is stopped first, because a start would wait for a pending automatic restart. If another unit refers to
-  // this one, the restart count and start limit of an earlier crash loop survive the stop, so they are reset. Otherwise
-  // systemd has unloaded the unit, and reset-failed fails harmlessly.
-  const reset = 'read -r unit && systemctl stop "$unit" && { systemctl reset-failed "$unit" || true; }';
-  await run(machine.connection, reset, [unit], 120);
-  // A server that cannot join never signals readiness, so a blocking start would hang.
-  await systemctl(machine, 'start --no-block', unit);
-  await watchStart(machine, unit);
 }
 
 async function watchStart(machine: Machine, unit: string): Promise<void> {

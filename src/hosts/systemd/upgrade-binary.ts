@@ -153,15 +153,10 @@ async function stage(
 }
 
 /** An upgrade's restart, and whether the installed binary is one on which k3s does not come up. */
-export interface Replacement {
+interface Replacement {
   readonly version: string;
   readonly keepsRelease?: string | undefined;
   readonly isCrashing: boolean;
-}
-
-/** Puts the staged binary in place, unless it already is. The running k3s keeps its own. */
-export async function installBinary(installation: Installation, replacement: Replacement): Promise<void> {
-  await run(installation.connection, await prepareInstallScript(installation, replacement), [], HASH_SECONDS);
 }
 
 /** Verifies the staged binary against the inventory's checksum, and returns the script that installs it. */

@@ -9,7 +9,7 @@ import { formatIgnoreOption } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Note } from '../../operations/refusal.js';
 import type { HostAction, Step } from '../../operations/step.js';
-import { isHostStep, isRunnerStep, restartsService } from '../../operations/step-properties.js';
+import { isHostStep, isRunnerStep, restartSeconds, restartsService } from '../../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { apiServersFor, hostsToDiagnoseAfterTimeout, watchedServers } from '../../plan/etcd/watched-servers.js';
 import { describeUndo, isAboutToRewind } from '../../plan/recovery/rewind.js';
@@ -36,13 +36,32 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
 
   if (step.action === 'record-maintenance') discardStaleObservations(step.record.pending, context);
 
-  return withCheckpoints(step, host, context, async () => {
+  // A build must not use up the time of the restart, so it precedes the checkpoint.
+  const stagingError = await stageReplacement(step, host, context);
+
+  return withCheckpoints(step, host, context, async (withDeadline) => {
     const { clock, debug } = context.clients;
     const startedAt = clock();
-    const result = await dispatch(step, host, context);
+    const result = await dispatch(withDeadline, host, context);
     debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
-    return result;
+    return result.ok ? result : { ...result, reason: stagingError ?? result.reason };
   });
+}
+
+/**
+ * Stages the release that replaces a failed one, and returns the error if there is one. The restart is tried even then,
+ * because the host may have the release already.
+ */
+async function stageReplacement(step: Step, { host }: HostFacts, { clients }: StepContext): Promise<string | null> {
+  if (step.action !== 'restart-service' || !step.replacesFailed) return null;
+  const progress = (text: string): void => clients.onWait?.(text);
+  const start = await clients.hosts.inspectStart(
+    host,
+    { step, versions: [step.version ?? ''], builds: true, progress },
+    null,
+  );
+  const why = start.kind === 'known' ? (start.value.image?.error ?? start.value.binary?.obstacle?.why) : start.why;
+  return why ? `k3s ${step.version} could not be put on ${step.host}: ${why}.` : null;
 }
 
 /**
@@ -86,23 +105,16 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   const verified = await verifyBeforeJoining(facts, step, clients);
   if (!verified.ok) return verified;
 
-  let stagingError: string | null | undefined;
-  if (step.action === 'restart-service' && step.replacesFailed) {
-    // This stages the release. The restart is tried even if that fails, because the host may have the release already.
-    const progress = (text: string): void => clients.onWait?.(text);
-    const request = { step, versions: [step.version ?? ''], builds: true, progress };
-    const start = await clients.hosts.inspectStart(host.host, request, null);
-    const why = start.kind === 'known' ? (start.value.image?.error ?? start.value.binary?.obstacle?.why) : start.why;
-    stagingError = why && `k3s ${step.version} could not be put on ${step.host}: ${why}.`;
-  }
-
   // `like` names the host whose configuration the step takes as its template.
   const template = 'like' in step ? facts.host(step.like ?? '')?.host : null;
   if (context.hasSlept()) return failed('This machine slept before the step began. Run this again.');
   observations.delete(step.host);
   const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template ?? null);
   if (result.backup !== undefined) noteBackup(step.host, result.backup, context);
-  if (!result.ok) return { ...result, reason: stagingError || result.reason };
+  // A restart outlives its connection, and neither a rollback nor a later run may overlap it.
+  if (step.action === 'restart-service' && !result.ok && result.wasDisconnected && !context.hasSlept())
+    await clients.sleep(step.deadline ? Math.max(0, step.deadline - clients.clock()) : restartSeconds(step) * 1000);
+  if (!result.ok) return result;
 
   if (step.action === 'purge-keys') return verifyKeysAreDeleted(host.host, context);
   if (step.action === 'carry-volumes' && !result.wasIdle) context.notes.push(describeCopiedVolumes(step));

@@ -17,7 +17,7 @@
 import type { UpgradeHistory } from '../../cluster/last-applied-record.js';
 import type { ActiveHost, MaintenanceRecord } from '../../operations/restart-record.js';
 import type { Step } from '../../operations/step.js';
-import { expectsRunningService, restartsService } from '../../operations/step-properties.js';
+import { expectsRunningService, restartSeconds } from '../../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { apiServersFor, watchedServers } from '../../plan/etcd/watched-servers.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -26,10 +26,7 @@ import { currentMaintenance, ownMaintenance, stateBeforeRestart } from '../../st
 import { recordedWayBack } from '../../state/upgrade/way-back.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
 
-/** The time that the step `restart-service` may take. It includes the two minutes that k3s is allowed for stopping. */
-const RESTART_SECONDS = 180;
-
-type Execute = () => Promise<StepResult>;
+type Execute = (step: Step) => Promise<StepResult>;
 
 /** Calls `execute` to perform the step. In a restart or an upgrade, it also writes the step's checkpoints. */
 export async function withCheckpoints(
@@ -39,12 +36,13 @@ export async function withCheckpoints(
   execute: Execute,
 ): Promise<StepResult> {
   const record = ownMaintenance(context.facts);
-  if (record === null) return execute();
+  if (record === null) return execute(step);
 
-  if (restartsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
+  if (step.action === 'restart-service' || step.action === 'run-command')
+    return restartWithCheckpoints(step, host, record, context, execute);
 
   // A step that starts k3s, or waits for the node or its workloads, needs a checkpoint only if it fails.
-  const result = await execute();
+  const result = await execute(step);
   if (result.ok || record.active === null || isInterrupted(context)) return result;
   const isLate = expectsRunningService(step);
   // A rollback waits for workloads too, but has halted the release by then, and may have deleted this record.
@@ -57,7 +55,7 @@ export async function withCheckpoints(
 
 /** Executes `restart-service`, or `run-command`, in which the operator's own command restarts k3s. */
 async function restartWithCheckpoints(
-  step: Step,
+  step: Step & { readonly action: 'restart-service' | 'run-command' },
   host: HostFacts,
   record: MaintenanceRecord,
   context: StepContext,
@@ -72,12 +70,13 @@ async function restartWithCheckpoints(
   const servers = apiServersFor(facts, host.name);
   const reachesKubelet = await clients.cluster.reachesKubelet(servers, host.host.nodeName ?? '');
   const before: ActiveHost = { reachesKubelet, ...stateBeforeRestart(facts, host) };
-  const timeoutSeconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
-  const stored = await checkpoint({ ...before, deadline: clients.clock() + timeoutSeconds * 1000 });
+  const deadline =
+    clients.clock() + (step.action === 'run-command' ? step.timeoutSeconds : restartSeconds(step)) * 1000;
+  const stored = await checkpoint({ ...before, deadline });
   if (!stored.ok) return stored;
 
-  // 2. Restart. If the run is interrupted, the restart may still be under way, so the deadline stays.
-  const result = await execute();
+  // 2. Restart. If the run is interrupted, the restart continues on the host, so the deadline stays.
+  const result = await execute(step.action === 'restart-service' ? { ...step, deadline } : step);
   if (isInterrupted(context)) return result;
   if (!result.ok) {
     // A sleep of this machine may only have ended the connection, so the restart's outcome is just as unknown.

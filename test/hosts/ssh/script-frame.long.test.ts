@@ -3,7 +3,7 @@ import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { execute, Process } from '../../../src/hosts/ssh/process.js';
-import { frame, frameSession } from '../../../src/hosts/ssh/script-frame.js';
+import { frame, frameSession, frameToFinish } from '../../../src/hosts/ssh/script-frame.js';
 import { tryCommand, until } from '../../helpers/command.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { onPath, shells } from '../../node/shells.js';
@@ -17,6 +17,12 @@ const LINUX_HOSTS = [
 ];
 const HOSTS = process.platform === 'darwin' ? [{ name: 'macOS', sh: '/bin/sh', tools: [] }] : LINUX_HOSTS;
 
+async function untilTimerEnds(seconds: number): Promise<void> {
+  const hasTimer = async () =>
+    (await tryCommand('ps', ['-A', '-o', 'args='])).stdout.split('\n').includes(`sleep ${seconds}`);
+  await until('the timer ends', async () => !(await hasTimer()), 15_000);
+}
+
 describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
   let directory: string;
   beforeEach(async () => {
@@ -27,8 +33,11 @@ describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
   afterEach(() => rm(directory, { recursive: true }));
 
   /** `seconds` is the host's limit. The client waits longer, as if the host could not detect a disconnect. */
-  function run(script: string, { stdin = '', seconds = 600, signal = new AbortController().signal } = {}) {
-    const input = frame(script, stdin, seconds, 'MARK').replace(/^PATH=.*/m, `PATH='${directory}'`);
+  function run(
+    script: string,
+    { stdin = '', seconds = 600, signal = new AbortController().signal, wrap = frame } = {},
+  ) {
+    const input = wrap(script, stdin, seconds, 'MARK').replace(/^PATH=.*/m, `PATH='${directory}'`);
     return execute([join(directory, 'sh'), '-s', '/Users/a b'], { input, seconds: 600, signal, cwd: directory });
   }
 
@@ -71,6 +80,43 @@ describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
     await expectChildToEnd();
   });
 
+  describe('that outlives its connection', () => {
+    const wrap = frameToFinish;
+
+    it('gets its input, returns its output and status, and leaves no timer', async () => {
+      const seconds = 2000 + process.pid;
+      expect(await run('cat; echo "$1" >&2; exit 255', { stdin: '$HOME `id` )\n', seconds, wrap })).toMatchObject({
+        code: 254,
+        stdout: '\nMARK\n$HOME `id` )\n',
+        stderr: '\nMARK\n/Users/a b\n',
+      });
+      await untilTimerEnds(seconds);
+    });
+
+    it('finishes after a disconnect and a hangup, although its commands keep printing', async () => {
+      const [client, seconds] = [new AbortController(), 3000 + process.pid];
+      const script = `${onPath('ps')} -o pgid= -p $$ >pid; until [ -e disconnected ]; do sleep 0.1; done
+        sleep 1.5; echo progress | cat && echo progress | cat >&2 && : >continued`;
+      const running = run(script, { signal: client.signal, seconds, wrap });
+      await until('the script runs', async () => (await childId()) !== '');
+      client.abort();
+      await running;
+      process.kill(-Number(await childId()), 'SIGHUP');
+      await writeFile(join(directory, 'disconnected'), '');
+      await until('the script finishes', async () => existsSync(join(directory, 'continued')), 15_000);
+      await untilTimerEnds(seconds);
+    });
+
+    it('ends with its children at its time limit, although the client has gone', async () => {
+      const client = new AbortController();
+      const running = run(STALLED, { signal: client.signal, seconds: 2, wrap });
+      await until('the child runs', async () => (await childId()) !== '');
+      client.abort();
+      await running;
+      await expectChildToEnd();
+    });
+  });
+
   describe('in a session', () => {
     /** Starts a script that evaluates each line. */
     async function open(seconds = 600) {
@@ -91,9 +137,7 @@ describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
         });
       if (ending === 'exits') await shell.exchange('break\n', 600);
       else shell.kill();
-      const hasTimer = async () =>
-        (await tryCommand('ps', ['-A', '-o', 'args='])).stdout.split('\n').includes(`sleep ${lifetime}`);
-      await until('the timer ends', async () => !(await hasTimer()), 15_000);
+      await untilTimerEnds(lifetime);
     });
 
     it('ends with its children when the client disconnects', async () => {

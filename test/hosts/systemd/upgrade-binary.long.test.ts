@@ -4,8 +4,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, statSyn
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { run } from '../../../src/hosts/remote/command.js';
 import { createConnector } from '../../../src/hosts/ssh/connection.js';
-import { inspectBinary, installBinary } from '../../../src/hosts/systemd/upgrade-binary.js';
+import { inspectBinary, prepareInstallScript } from '../../../src/hosts/systemd/upgrade-binary.js';
 import { openReleases } from '../../../src/hosts/upgrade/verified-releases.js';
 import { Mirror } from '../../helpers/mirror.js';
 import { isLinux } from '../../helpers/platform.js';
@@ -49,8 +50,8 @@ function hostWith(tools = '', sha256?: string | null, insecureMirror?: string) {
   return {
     prepare: (builds = true, version = NEW, fields = {}) =>
       inspectBinary(installation, { step: { ...step(version), ...fields }, builds, releases, progress() {} }),
-    install: (version = NEW, isCrashing = false, keepsRelease?: string) =>
-      installBinary(installation, { version, isCrashing, keepsRelease }),
+    install: async (version = NEW, isCrashing = false, keepsRelease?: string) =>
+      run(connection, await prepareInstallScript(installation, { version, isCrashing, keepsRelease })),
   };
 }
 

@@ -1,9 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { exitsOnce, loseDatastore } from './events.js';
+import type { Hooks } from './clients.js';
+import { exitsOnce, loseDatastore, restart } from './events.js';
 import { machineOf, quiesce } from './fleet.js';
 import { withRoles } from './history.js';
 import { worldOf } from './sequences.js';
-import { courseOf, PATCH, upgradingWorld } from './upgrading-world.js';
+import { ahead, courseOf, failsAt, PATCH, upgradingWorld } from './upgrading-world.js';
+
+/** The server n2 exits just before its first such step. */
+function exitsAt(action: string): Hooks {
+  let count = 0;
+  return ahead(action, 'n2', (state) => (count++ === 0 ? restart(exitsOnce(state, 'n2'), 'n2', 'server') : state));
+}
 
 describe.each([
   ['Compose', false],
@@ -18,6 +25,18 @@ describe.each([
     expect(courseOf(outcome).split(' ').sort()).toEqual([...names, 'snapshot']);
     expect(running().slice(0, names.length)).toEqual(names.map(() => PATCH));
     expect(names.filter((name) => machineOf(world.state, name).singleExit)).toEqual([]);
+  });
+
+  test.each(['await-ready', 'settle', 'uncordon', 'await-workloads'])('if it comes as late as %s', async (action) => {
+    const { merge } = upgradingWorld(systemd);
+    const outcome = await merge(PATCH, exitsAt(action));
+    expect([outcome.succeeded, courseOf(outcome)]).toEqual([true, 'snapshot n2 n3 n1 n4 n5']);
+  });
+
+  test('before a run that has failed for another reason judges the release', async () => {
+    const { merge, running } = upgradingWorld(systemd);
+    const outcome = await merge(PATCH, { ...exitsAt('uncordon'), ...failsAt('uncordon', 'n2') });
+    expect([outcome.succeeded, courseOf(outcome), running()[1]]).toEqual([false, 'snapshot n2', PATCH]);
   });
 
   test('in a promotion', async () => {

@@ -7,7 +7,7 @@ import { quote } from '../../text/quoting.js';
 import { upgradeScript } from '../format-migration/compose.js';
 import { type RestartHistory, survivesStart } from '../probes/crash-loop.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import { asFailure, onHostError, run, toStepResult } from '../remote/command.js';
+import { asFailure, onHostError, outputOf, toStepResult } from '../remote/command.js';
 import { fieldIn } from '../remote/output.js';
 import { runRestart } from '../remote/restart.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
@@ -120,9 +120,9 @@ async function watchStart(
   const result = toStepResult(start);
   if (start.kind !== 'done' || (step.role === 'server' && step.version === undefined)) return result;
   const id = fieldIn(start.stdout, 'started');
-  const inspect = [...dockerCommand(own.host), 'inspect', '--format', '{{.State.Status}} {{.RestartCount}}', id];
+  const inspect = `docker inspect --format '{{.State.Status}} {{.RestartCount}}' ${quote(id)}`;
   const read = async (): Promise<RestartHistory> => {
-    const [status = '', count] = (await run(own.connection, inspect.map(quote).join(' '))).split(' ');
+    const [status = '', count] = outputOf(await runInProject(own, inspect, 30)).split(' ');
     return { state: 'running', ...readRestarts(status, Number(count) || 0) };
   };
   const crashed = failed(`The k3s container keeps exiting after its start. Run "docker logs ${id}" for details.`);

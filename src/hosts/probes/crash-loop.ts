@@ -2,7 +2,7 @@
 // recent. k3s can exit once on a race at its start and then work, so a single exit is only a reason to keep watching.
 
 import type { ServiceObservation, ServiceState } from '../../state/observed/host.js';
-import { realSleep } from '../../system/wait.js';
+import { realSleep, waitFor } from '../../system/wait.js';
 
 /** Longer than the interval at which a service on probation is observed, so that no restart goes unnoticed. */
 const JUST_STARTED_SECONDS = 10;
@@ -46,13 +46,15 @@ export function assessStability(history: RestartHistory & { readonly ageSeconds:
  */
 export async function survivesStart(read: () => Promise<RestartHistory>): Promise<boolean> {
   const sleep = realSleep();
-  let [exits, steady] = [0, 0];
-  for (let second = 0; second < START_SECONDS * (1 + exits) && steady < STEADY_SECONDS * (1 + exits); second += 1) {
-    await sleep(1000);
+  let [exits, steady, seconds] = [0, 0, 0];
+  const isCrashLooping = async (): Promise<boolean> => {
     const history = await read();
-    if (assessStability({ ...history, ageSeconds: 0 }).isCrashLooping) return false;
     steady = history.state === 'running' && countExits(history) === exits ? steady + 1 : 0;
     exits = countExits(history);
-  }
-  return true;
+    seconds += 1;
+    return assessStability({ ...history, ageSeconds: 0 }).isCrashLooping === true;
+  };
+  const hasStarted = (): boolean => steady >= STEADY_SECONDS * (1 + exits) || seconds >= START_SECONDS * (1 + exits);
+  await sleep(1000);
+  return !(await waitFor(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
 }

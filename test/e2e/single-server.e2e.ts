@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest';
-import { crashingRelease, Mirror, standInRelease } from '../helpers/mirror.js';
+import { until } from '../helpers/command.js';
+import { crashingRelease, Mirror, releaseThatExitsOnce, standInRelease } from '../helpers/mirror.js';
 import {
   DIRECTORY,
   publishBaseImage,
@@ -8,13 +9,16 @@ import {
 } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { nodeStates } from './api-writer.js';
-import { instances, runInNode } from './host-state.js';
+import { instances, runInNode, untilScriptsEnd } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
+import { REVIEWED } from './merges.js';
 import { expectResult, stages } from './scenario.js';
-import { expectMergeToBackUp, expectWayBack, readRestoreCommands } from './sqlite-backup.js';
-import { expectCrashToBeRolledBack, expectRevertToEndOutage } from './version-merges.js';
+import { expectMergeToBackUp, expectWayBack, readRestoreCommands, skipWaits } from './sqlite-backup.js';
+import { expectCrashToBeRolledBack, expectHealthy, expectRevertToEndOutage } from './version-merges.js';
 
 const tool = 'collection-mac';
+
+const EXIT_RECORD = '/var/lib/rancher/k3s/exited';
 
 const DATASTORES = [
   ['sqlite', 'state.db'],
@@ -36,12 +40,12 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     managed = await ManagedFleet.start({ tool, servers: 1, agents: 0, env, hasController: false });
   });
   afterAll(() => managed?.close());
+  const readNode = () => managed.fleet.get('/api/v1/nodes/mini-1');
 
   stage('the only server is adopted and rolled out', async () => {
     const { fleet } = managed;
     await managed.setHostVariables('mini-1', { github_runner_cluster_datastore: datastore });
     const inServer = (script: string) => runInNode(fleet.machine('mini-1'), tool, 'server', script);
-    const readNode = () => fleet.get('/api/v1/nodes/mini-1');
     const [{ metadata }, containers] = [await readNode(), await instances(fleet, tool)];
 
     const adoption = await managed.dispatch({});
@@ -88,12 +92,48 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     return;
   }
 
-  stage('a merge upgrades it, and a deleted object comes back from the backup', async () => {
+  stage('a job that is killed between the stop and the start leaves it running', async () => {
+    const { fleet } = managed;
+    const [[{ version: old }], machine] = [await nodeStates(fleet), fleet.machine('mini-1')];
+    const version = nextRevision(old);
+    await publishBaseImage(machine, asTag(version));
+    const proposal = await managed.propose(() => declare(version));
+    const isRunning = async () =>
+      (await machine.try("docker inspect --format '{{.State.Running}}' github-runner-k3s")).stdout.trim() === 'true';
+
+    let isStopped = false;
+    const [killed] = await Promise.all([
+      managed.merge(proposal, { inputs: REVIEWED, killWhen: () => isStopped }),
+      until('the container has stopped', async () => !(await isRunning()), 600_000).then(() => {
+        isStopped = true;
+      }),
+    ]);
+    expect([killed.exitCode, await isRunning()], killed.log).toEqual([null, false]);
+    await untilScriptsEnd(fleet);
+    expect(await isRunning(), await machine.run('docker ps --all')).toBe(true);
+    await fleet.until(
+      'the Node has the new release',
+      async () => (await readNode())?.status.nodeInfo.kubeletVersion === version,
+    );
+    expect(await rejectedOptions([machine])).toEqual([]);
+
+    const subject = { managed, inputs: {}, declare };
+    const started = await instances(fleet, tool);
+    await skipWaits(subject);
+    expectResult(await managed.dispatch({}, { mode: 'upgrade' }), 'applied');
+    expect((await managed.dispatch({})).exitCode).toBe(0);
+    expect(await instances(fleet, tool)).toEqual(started);
+    await expectHealthy(subject, version);
+  });
+
+  stage('a merge upgrades it although k3s exits once, and a deleted object comes back from the backup', async () => {
     const { fleet } = managed;
     const [{ version }] = await nodeStates(fleet);
-    for (const each of [version, nextRevision(version)]) await publishBaseImage(fleet.machine('mini-1'), asTag(each));
+    const [machine, next] = [fleet.machine('mini-1'), version.replace('+k3s2', '+k3s5')];
+    await publishBaseImageWith(machine, asTag(next), releaseThatExitsOnce(next, EXIT_RECORD));
     const subject = { managed, inputs: {}, declare };
-    const backup = await expectMergeToBackUp(subject, nextRevision(version));
+    const backup = await expectMergeToBackUp(subject, next);
+    expect(await runInNode(machine, tool, 'server', `cat ${EXIT_RECORD}`)).toBe('exit\n');
     expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 
     const { restore, start } = readRestoreCommands('compose', backup);
@@ -107,7 +147,8 @@ test.runIf(inject('isFullSuite'))('under systemd, a server and its agent are upg
   onTestFinished(() => mirror.close());
   const managed = await ManagedFleet.create({ tool: 'k3s-ansible', servers: 1, agents: 1 });
   const [{ version }] = await nodeStates(managed.fleet);
-  for (const each of [version, nextRevision(version)]) mirror.publish(each, standInRelease(each));
+  mirror.publish(version, standInRelease(version));
+  mirror.publish(nextRevision(version), releaseThatExitsOnce(nextRevision(version), EXIT_RECORD));
   const declare = (release: string) =>
     managed.addFile('inventory/group_vars/k3s_cluster.yml', `k3s_version: ${release}\nfleet_role_upgrade: true\n`);
   const subject = { managed, inputs: { 'k3s-mirror': mirror.url }, declare };

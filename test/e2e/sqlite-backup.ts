@@ -34,8 +34,8 @@ export async function expectMergeToBackUp({ managed, declare, inputs }: Subject,
   return backup;
 }
 
-/** Saves the three minutes in which the restored lock and the time limit of the recorded restart expire. */
-async function skipWaits({ managed }: Subject): Promise<void> {
+/** Saves the minutes in which an earlier run's lock and the time limit of its restart expire. */
+export async function skipWaits({ managed }: Subject): Promise<void> {
   const object = 'configmap fleet-role --namespace=kube-system';
   const { data } = JSON.parse(await managed.fleet.kubectl(`get ${object} --output=json`));
   const patch = JSON.stringify({ data }).replace(/(?<=deadline\\":)\d+/, String(Date.now()));

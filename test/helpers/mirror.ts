@@ -18,6 +18,12 @@ export function crashingRelease(version: string): string {
   return standInRelease(version).replace('\n', () => `\n${crash}\n`);
 }
 
+/** A release that exits at its first start on a node, and works from then on. Its exit creates the file `record`. */
+export function releaseThatExitsOnce(version: string, record: string): string {
+  const exit = `case \${1-} in server | agent) [ -e ${record} ] || { echo exit >>${record}; exit 1; } ;; esac`;
+  return standInRelease(version).replace('\n', () => `\n${exit}\n`);
+}
+
 /** Serves k3s releases on loopback. As on GitHub, each file's URL redirects to its content. */
 export class Mirror {
   /** By `VERSION/FILE`. */

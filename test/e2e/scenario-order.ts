@@ -16,7 +16,7 @@ const WAITING: Readonly<Record<string, number>> = {
   'whole-role': 357,
   rollback: 235,
   drain: 198,
-  'single-server': 188,
+  'single-server': 245,
 };
 
 /** These keep the CPU busy, mostly by starting Docker, Ansible or the bundle. */

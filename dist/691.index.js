@@ -508,7 +508,7 @@ async function parseAndRun(args, logger) {
 function describeUnsupportedNodeJs() {
     if ('groupBy' in Map)
         return null;
-    return `fleet-role requires Node.js 22 or newer, but found ${process.version}. Upgrade Node.js, or run: npx --yes --allow-scripts=node node@24 ${JSON.stringify(process.argv[1])} COMMAND`;
+    return `fleet-role requires Node.js 22 or newer, but found ${process.version}. Upgrade Node.js.`;
 }
 
 

@@ -580,7 +580,7 @@ function withoutUuid(holder) {
 
 /***/ }),
 
-/***/ 18207:
+/***/ 80173:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -742,6 +742,7 @@ var poll = __webpack_require__(95770);
 
 
 
+
 const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.name' };
 const READY_FIELD = '.status.conditions[?(@.type=="Ready")].status';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -829,7 +830,7 @@ const BUDGETS = (0,query/* query */.P)(['poddisruptionbudgets.policy', '--all-na
     selector: (0,query/* json */.Pq)(selector, null),
     disruptionsAllowed: Number(allowed),
     slack: Number.parseInt(expected, 10) - Number.parseInt(desired, 10),
-    hasOwner: owners !== '',
+    owner: (0,query/* json */.Pq)(owners, [])[0] ?? null,
 }));
 const NODES = (0,query/* query */.P)(['nodes'], {
     name: '.metadata.name',
@@ -861,6 +862,22 @@ const VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     isHostPath: hostPath !== '',
     path: hostPath || localPath,
 }));
+async function observeOtherNodes(kubectl, node) {
+    const all = podQuery();
+    const lists = (0,query/* combine */.kg)({ Pod: all, Node: NODES, PersistentVolume: VOLUMES });
+    const [listed] = await kubectl.run([lists]);
+    const pods = all.parse(lists.resultFor('Pod', listed));
+    const nodes = NODES.parse(lists.resultFor('Node', listed));
+    const volumes = VOLUMES.parse(lists.resultFor('PersistentVolume', listed));
+    if (pods.kind === 'unknown')
+        return pods;
+    if (nodes.kind === 'unknown')
+        return nodes;
+    if (volumes.kind === 'unknown')
+        return volumes;
+    const others = nodes.value.filter(({ name }) => name !== node);
+    return (0,known/* known */.eO)(new scheduling/* Placement */.W(others, pods.value.filter((pod) => !(0,workloads/* isFinished */.$g)(pod)), volumes.value));
+}
 function sumResources(cpu, memory) {
     const sum = (quantities) => quantities.split(' ').reduce((total, each) => total + parseQuantity(each), 0);
     return { cpu: sum(cpu), memory: sum(memory) };
@@ -1202,8 +1219,11 @@ function countWantedPods({ kind, namespace, name, before, pods }, demand, snapsh
     return pods.length + Math.max(0, demand.daemons - existing.length);
 }
 function isExcused(pod, { node, nodes, skipsPodsNotAdmitted, skipsRejected }) {
+    const isOnSleepingNode = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
+    if (isOnSleepingNode)
+        return pod.controller?.kind !== 'ReplicaSet';
     if (!(0,workloads/* isEvictable */.ex)(pod))
-        return nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
+        return false;
     const own = nodes.find(({ name }) => name === node);
     const isRejected = pod.node === '' && pod.schedulingError !== '';
     if (isRejected && skipsRejected)
@@ -1401,7 +1421,36 @@ async function admitPods(servers, node, pods) {
     await servers.run(calls);
 }
 
+;// CONCATENATED MODULE: ./lib/cluster/drain/eviction-order.js
+
+function selectDue(pods, budgets, otherNodes) {
+    const turn = (pod) => turnOf(pod, (0,scheduling/* findBudgets */.o$)(pod, budgets), otherNodes);
+    const earliest = (among) => {
+        const first = Math.min(...among.map(turn));
+        return among.filter((pod) => turn(pod) === first);
+    };
+    const due = earliest(pods);
+    const attached = due.every(isLonghornPod) ? earliest(pods.filter((pod) => otherNodes.mayAttachVolume(pod))) : [];
+    return [...new Set([...due, ...attached])].toSorted((a, b) => (0,scheduling/* findBudgets */.o$)(b, budgets).length - (0,scheduling/* findBudgets */.o$)(a, budgets).length);
+}
+const [FIRST, SECOND, LAST] = [0, 1, 2];
+function turnOf(pod, budgets, otherNodes) {
+    if (budgets.length > 1 || budgets[0]?.disruptionsAllowed === 0)
+        return FIRST;
+    if (budgets.length > 0)
+        return otherNodes.admits(pod) ? FIRST : SECOND;
+    if (!otherNodes.admits(pod))
+        return LAST;
+    const isIrreplaceable = pod.controller === null || pod.controller.kind === 'Job';
+    return isIrreplaceable && pod.claims.length + pod.ephemeralClaims.length === 0 ? LAST : FIRST;
+}
+function isLonghornPod({ namespace, controller }) {
+    return namespace === 'longhorn-system' || controller?.apiVersion?.startsWith('longhorn.io/') === true;
+}
+
 ;// CONCATENATED MODULE: ./lib/cluster/drain/eviction.js
+
+
 
 
 
@@ -1412,46 +1461,67 @@ async function admitPods(servers, node, pods) {
 const STUCK_SECONDS = 60;
 const CLEANUP_SECONDS = 15;
 const BATCH_SIZE = 4;
+const BLOCKED_SECONDS = 120;
 class Eviction {
     startedAt;
     #servers;
+    #mode;
+    #otherNodes;
+    #clocks;
     #uids;
     #accepted = new Set();
     #errors = new Map();
+    #kept = new Map();
     #budgets = [];
-    constructor(servers, pods, clocks) {
+    constructor(servers, pods, mode, otherNodes, clocks) {
         const isStuck = (pod) => clocks.clock() - Date.parse(pod.deletionTimestamp) > STUCK_SECONDS * 1000;
+        const leaving = pods.filter((pod) => (0,workloads/* isEvictable */.ex)(pod) && !(0,workloads/* isFinished */.$g)(pod) && !isStuck(pod));
         this.startedAt = (0,running_time/* runningTime */.XX)(clocks);
         this.#servers = servers;
-        this.#uids = new Set(pods.filter((pod) => (0,workloads/* isEvictable */.ex)(pod) && !(0,workloads/* isFinished */.$g)(pod) && !isStuck(pod)).map(({ uid }) => uid));
+        this.#mode = mode;
+        this.#otherNodes = otherNodes;
+        this.#clocks = clocks;
+        this.#uids = new Set(leaving.map(({ uid }) => uid));
+        const isTied = (pod) => !otherNodes.admits(pod) && !(0,workloads/* isTerminating */.fy)(pod) && !(0,pods_dns/* isReleased */.OZ)(pod);
+        for (const pod of mode.keepsTied ? leaving.filter(isTied) : [])
+            this.#kept.set(pod.uid, 'fits no other node');
     }
     remaining(pods) {
         const isDone = (pod) => (0,workloads/* isFinished */.$g)(pod) && (!(0,workloads/* isTerminating */.fy)(pod) || pod.finalizers.length > 0);
-        return pods.filter((pod) => this.#uids.has(pod.uid) && !isDone(pod));
+        return pods.filter((pod) => this.#uids.has(pod.uid) && !isDone(pod) && !this.#kept.has(pod.uid));
+    }
+    describeKept(pods) {
+        return pods.filter(({ uid }) => this.#kept.has(uid)).map((pod) => `${(0,workloads/* keyOf */.TN)(pod)} (${this.#kept.get(pod.uid)})`);
     }
     async evict(pods, signal, onError) {
-        const waiting = pods.filter((pod) => !this.#isLeaving(pod));
-        if (waiting.length === 0)
+        if (pods.every((pod) => this.#isLeaving(pod)))
             return false;
         this.#budgets = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(this.#servers, BUDGETS), this.#budgets);
-        const first = waiting.filter((pod) => !this.#goesLast(pod));
-        const budgetCount = (pod) => (0,scheduling/* findBudgets */.o$)(pod, this.#budgets).length;
-        const due = (first.length > 0 ? first : waiting).toSorted((a, b) => budgetCount(b) - budgetCount(a));
+        const due = selectDue(pods, this.#budgets, this.#otherNodes).filter((pod) => !this.#isLeaving(pod));
+        const now = (0,running_time/* runningTime */.XX)(this.#clocks);
+        if (due.some(({ uid }) => !this.#errors.has(uid)))
+            this.startedAt = now;
         for (let start = 0; start < due.length && !signal.aborted; start += BATCH_SIZE) {
             const batch = due.slice(start, start + BATCH_SIZE);
             const results = await this.#servers.run(batch.map(evictionCall));
             const errorsBefore = this.#errors.size;
-            for (const [index, { uid }] of batch.entries()) {
+            for (const [index, pod] of batch.entries()) {
                 const result = results[index];
                 if (result?.kind === 'ok')
-                    this.#accepted.add(uid);
+                    this.#accepted.add(pod.uid);
                 else
-                    this.#errors.set(uid, result?.why ?? 'the request was not sent');
+                    this.#noteRefusal(pod, result?.why ?? 'the request was not sent', now);
             }
             if (this.#errors.size > errorsBefore)
                 onError();
         }
         return due.some(({ uid }) => this.#accepted.has(uid));
+    }
+    #noteRefusal(pod, why, now) {
+        const since = this.#errors.get(pod.uid)?.since ?? now;
+        this.#errors.set(pod.uid, { why, since });
+        if (this.#mode.keepsBlocked && isBudgetError(why) && now - since >= BLOCKED_SECONDS * 1000)
+            this.#kept.set(pod.uid, this.#explainRefusal(pod).cause);
     }
     explainDelays(pods, isNodeReady, now) {
         const rank = (pod) => {
@@ -1466,24 +1536,26 @@ class Eviction {
     #isLeaving(pod) {
         return (0,workloads/* isTerminating */.fy)(pod) || this.#accepted.has(pod.uid);
     }
-    #goesLast(pod) {
-        const isIrreplaceable = pod.controller === null || pod.controller.kind === 'Job';
-        const hasVolumes = pod.claims.length + pod.ephemeralClaims.length > 0;
-        return isIrreplaceable && !hasVolumes && (0,scheduling/* findBudgets */.o$)(pod, this.#budgets).length === 0;
-    }
     #explainRefusal(pod) {
-        const error = this.#errors.get(pod.uid);
+        const error = this.#errors.get(pod.uid)?.why;
         if (error === undefined)
             return { pod, cause: 'not evicted yet', fix: '' };
-        const budgets = (0,scheduling/* findBudgets */.o$)(pod, this.#budgets).map(workloads/* keyOf */.TN);
-        if (budgets.length === 0 || !/disruption ?budget/i.test(error)) {
+        const budgets = (0,scheduling/* findBudgets */.o$)(pod, this.#budgets);
+        if (budgets.length === 0 || !isBudgetError(error)) {
             return { pod, cause: `eviction failed: ${error}`, fix: 'Resolve the eviction error, or delete the pod.' };
         }
-        const fix = budgets.length > 1
-            ? 'Make only one budget select the pod.'
-            : 'Add a replica, relax the budget or delete the pod.';
-        return { pod, cause: `blocked by PodDisruptionBudget ${budgets.join(' and ')}`, fix };
+        const cause = `blocked by PodDisruptionBudget ${budgets.map(workloads/* keyOf */.TN).join(' and ')}`;
+        return { pod, cause, fix: adviseOnBudgets(pod, budgets), isBlocked: true };
     }
+}
+const isBudgetError = (why) => /disruption ?budget/i.test(why);
+function adviseOnBudgets(pod, [budget, ...others]) {
+    if (others.length > 0)
+        return 'Make only one budget select the pod.';
+    const owner = budget?.owner ?? (isLonghornPod(pod) ? pod.controller : null);
+    if (owner === null)
+        return 'Add a replica or relax the budget.';
+    return `That budget belongs to ${owner.kind} ${(0,workloads/* keyOf */.TN)({ ...pod, name: owner.name })}, whose operator would undo an edit, so add a replica or turn the budget off in that operator's settings.`;
 }
 function explainTermination(pod, isNodeReady, now) {
     if (!isNodeReady) {
@@ -1522,6 +1594,7 @@ function evictionCall({ namespace, name, uid }) {
 
 
 
+
 const RESOURCE = 'ephemeralrunners.actions.github.com';
 const runner_pods_FIELDS = {
     ...NAME_FIELDS,
@@ -1551,6 +1624,14 @@ async function observeRunners(servers, pods) {
 }
 function describeRunner({ pod, state }) {
     return `${(0,workloads/* keyOf */.TN)(pod)} (${DESCRIPTIONS[state]})`;
+}
+function adviseOnStuckRunner(runners) {
+    const stuck = runners.find(({ state }) => ['busy', 'workflow', 'unknown'].includes(state));
+    if (stuck === undefined)
+        return 'If GitHub shows no job there, check the log of Actions Runner Controller.';
+    const { namespace, name } = stuck.pod;
+    const command = (0,quoting/* quoteWords */.AD)('kubectl', 'delete', stuck.state === 'busy' ? RESOURCE : 'pod', name, `--namespace=${namespace}`);
+    return `If GitHub shows no job on ${name}, it is stuck: run ${command}.`;
 }
 async function deleteIdleRunners(servers, runners) {
     const calls = runners
@@ -1695,7 +1776,8 @@ async function drain(servers, node, mode, options) {
         return (0,step_result/* failed */.g)(`${(0,option_names/* bareOption */.kx)('runner-selector')} is invalid: ${invalid}. Use a label selector such as app=runner.`);
     const empty = async () => {
         const emptied = await new NodeDrain(servers, node, mode, options).run();
-        return emptied.ok && mode.stopsApi ? awaitWorkflowPods(servers, node, options) : emptied;
+        const awaited = emptied.ok && mode.stopsApi ? await awaitWorkflowPods(servers, node, options) : step_result.OK;
+        return awaited.ok ? emptied : awaited;
     };
     const cordoned = state.cordon === 'none' && !signal.aborted ? await cordon(servers, node, options.run) : step_result.OK;
     const drained = cordoned.ok
@@ -1811,7 +1893,7 @@ class NodeDrain {
         const count = `${runners.length} runner ${runners.length === 1 ? 'pod' : 'pods'}`;
         const details = describeRunnerWait(runners, pending, state);
         if (waited >= drainTimeoutSeconds) {
-            return (0,step_result/* failed */.g)(`${this.#node} still had ${count} after ${(0,poll/* formatMinutes */.dp)(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${(0,option_names/* optionToChange */.fN)('drain-timeout')}.`);
+            return (0,step_result/* failed */.g)(`${this.#node} still had ${count} after ${(0,poll/* formatMinutes */.dp)(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${(0,option_names/* optionToChange */.fN)('drain-timeout')}. ${adviseOnStuckRunner(runners)}`);
         }
         this.#report(`Waiting for ${count} on ${this.#node} (${(0,poll/* formatMinutes */.dp)(waited)}): ${details}`, drainTimeoutSeconds);
         await deleteIdleRunners(this.#servers, runners);
@@ -1858,15 +1940,26 @@ class NodeDrain {
     }
     async #evict(pods, { ready }) {
         const { clock, signal, stepTimeoutSeconds } = this.#options;
-        this.#eviction ??= new Eviction(this.#servers, pods, this.#options);
+        if (this.#eviction === null) {
+            if (!pods.some(workloads/* isEvictable */.ex))
+                return step_result.OK;
+            const otherNodes = await observeOtherNodes(this.#servers, this.#node);
+            if (otherNodes.kind === 'unknown')
+                return this.#retryListing(otherNodes.why);
+            this.#eviction = new Eviction(this.#servers, pods, this.#mode, otherNodes.value, this.#options);
+        }
         const eviction = this.#eviction;
         const remaining = eviction.remaining(pods);
+        const keptPods = eviction.describeKept(pods);
         if (remaining.length === 0)
-            return step_result.OK;
+            return keptPods.length === 0 ? step_result.OK : { ok: true, keptPods };
         const delays = () => eviction.explainDelays(remaining, ready, clock());
         const causes = () => (0,workloads/* listObjects */.L)(delays().map(({ pod, cause }) => `${(0,workloads/* keyOf */.TN)(pod)} (${cause})`));
         if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
             const fixes = new Set(delays().flatMap(({ fix }) => fix || []));
+            if (delays().some(({ isBlocked }) => isBlocked)) {
+                fixes.add(`Or set ${(0,option_names/* optionValue */.TN)('drain', 'none')}, for one run only: it evicts no pod and waits for no runner job, on any node.`);
+            }
             const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (${(0,option_names/* bareOption */.kx)('step-timeout')})`;
             return (0,step_result/* failed */.g)([`${summary}: ${causes()}.`, ...fixes].join(' '));
         }
@@ -1875,6 +1968,13 @@ class NodeDrain {
             return { pauseSeconds: 0 };
         report();
         return { pauseSeconds: EVICTION_POLL_SECONDS };
+    }
+    #retryListing(why) {
+        const reason = `Could not list the nodes and volumes that the pods of ${this.#node} need: ${why}.`;
+        if (this.#since(this.#preparedAt ?? this.#startedAt) >= this.#options.stepTimeoutSeconds)
+            return (0,step_result/* failed */.g)(reason);
+        this.#report(`${reason} Retrying.`);
+        return { pauseSeconds: api_outage/* API_RETRY_SECONDS */.u };
     }
     #since(time) {
         return ((0,running_time/* runningTime */.XX)(this.#options) - time) / 1000;
@@ -2868,7 +2968,9 @@ class CommandError extends HostError {
     }
 }
 async function run(connection, script, input = [], seconds = 30) {
-    const result = await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds);
+    return outputOf(await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds));
+}
+function outputOf(result) {
     if (result.kind === 'done')
         return result.stdout;
     if (result.kind === 'unreachable')
@@ -2891,7 +2993,8 @@ function onHostError(toResult) {
         return toResult(error);
     };
 }
-const asFailure = onHostError(({ message }) => (0,step_result/* failed */.g)(message));
+const failure = (reason, wasDisconnected) => wasDisconnected ? { ok: false, reason, wasDisconnected } : (0,step_result/* failed */.g)(reason);
+const asFailure = onHostError(({ message, unreachable }) => failure(message, unreachable !== null));
 const asUnknown = onHostError(({ message }) => (0,known/* unknown */.L5)(message.replace(/\.$/, '')));
 const DOCKER_POINTER = /^\s*(?:(?:Run|See) 'docker [\w ]+ --help'|View build details: )/;
 function describeFailure(result) {
@@ -2909,7 +3012,7 @@ function describeFailure(result) {
     }
 }
 function toStepResult(result) {
-    const outcome = result.kind === 'done' ? step_result.OK : (0,step_result/* failed */.g)(`${describeFailure(result)}.`);
+    const outcome = result.kind === 'done' ? step_result.OK : failure(`${describeFailure(result)}.`, result.kind === 'unreachable');
     const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
     return backup === undefined ? outcome : { ...outcome, backup };
 }
@@ -2917,8 +3020,8 @@ const CONFIRM_SECONDS = 60;
 function confirmingTimeouts(connection) {
     return {
         ...connection,
-        async run(script, stdin, seconds) {
-            const result = await connection.run(script, stdin, seconds);
+        async run(...args) {
+            const result = await connection.run(...args);
             if (result.kind !== 'timed-out')
                 return result;
             const check = await connection.run(':', '', CONFIRM_SECONDS);
@@ -3156,6 +3259,10 @@ function mayReplaceEntrypoint(project) {
 }
 function isUp(container) {
     return ['running', 'restarting', 'paused'].includes(container.state);
+}
+function readRestarts(state, count) {
+    const awaitsRestart = state === 'restarting';
+    return { awaitsRestart, restarts: count - Number(awaitsRestart) };
 }
 function instanceOf(container) {
     return `${container.id} ${container.startedAt}`;
@@ -3640,7 +3747,7 @@ function readContainer(text, images) {
         name: inspected.name.replace(/^\//, ''),
         image: images.includes(inspected.image) ? inspected.image : inspected.imageName,
         mounts: inspected.mounts ?? [],
-        restarts: inspected.restarts - (inspected.state === 'restarting' ? 1 : 0),
+        restarts: readRestarts(inspected.state, inspected.restarts).restarts,
         nodeName: environment.K3S_NODE_NAME || hostname,
         joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
         tlsSans: environment.K3S_TLS_SAN_LIST ?? null,
@@ -3988,18 +4095,38 @@ function observeDatastore(host, project, probeOutput) {
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/probes/crash-loop.js
+
 const JUST_STARTED_SECONDS = 10;
 const STABLE_SECONDS = 60;
-function assessStability({ state, awaitsRestart, restarts, ageSeconds }) {
+const START_SECONDS = 20;
+const STEADY_SECONDS = 4;
+const countExits = ({ restarts, awaitsRestart }) => restarts + Number(awaitsRestart);
+function assessStability(history) {
+    const { state, awaitsRestart, ageSeconds } = history;
     if (state !== 'running' && state !== 'starting')
         return { isCrashLooping: false };
-    const hasCrashedWithin = (seconds) => restarts > 1 && Math.abs(ageSeconds) < seconds;
+    const exits = countExits(history);
+    const hasExitedWithin = (seconds) => awaitsRestart || (exits > 0 && Math.abs(ageSeconds) < seconds);
     const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
-    if (awaitsRestart || hasCrashedWithin(loopSeconds))
+    if (exits > 1 && hasExitedWithin(loopSeconds))
         return { isCrashLooping: true };
-    if (hasCrashedWithin(STABLE_SECONDS))
+    if (hasExitedWithin(STABLE_SECONDS))
         return { isCrashLooping: false, isOnProbation: true };
     return { isCrashLooping: false };
+}
+async function survivesStart(read) {
+    const sleep = (0,wait/* realSleep */.u)();
+    let [exits, steady, seconds] = [0, 0, 0];
+    const isCrashLooping = async () => {
+        const history = await read();
+        steady = history.state === 'running' && countExits(history) === exits ? steady + 1 : 0;
+        exits = countExits(history);
+        seconds += 1;
+        return assessStability({ ...history, ageSeconds: 0 }).isCrashLooping === true;
+    };
+    const hasStarted = () => steady >= STEADY_SECONDS * (1 + exits) || seconds >= START_SECONDS * (1 + exits);
+    await sleep(1000);
+    return !(await (0,wait/* waitFor */.f)(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
 }
 
 // EXTERNAL MODULE: ./lib/fleet/tools/collection-settings.js
@@ -4410,6 +4537,20 @@ function withEntrypointDifference(observed, project) {
     const difference = `a service ${isWanted ? 'does not start' : 'would restart'} through ${INSTALLED_ENTRYPOINT}`;
     const guardDifferences = [...(observed.guardDifferences ?? []), difference];
     return { ...observed, hasGuards: false, hasEarlierGuards: false, guardDifferences };
+}
+
+// EXTERNAL MODULE: ./lib/operations/step-properties.js
+var step_properties = __webpack_require__(33378);
+;// CONCATENATED MODULE: ./lib/hosts/remote/restart.js
+
+
+const MARGIN_SECONDS = 5;
+const MINIMUM_SECONDS = 90;
+async function runRestart(connection, script, step) {
+    const remaining = step.deadline === undefined ? (0,step_properties/* restartSeconds */.Xd)(step) : (step.deadline - Date.now()) / 1000;
+    if (remaining < MINIMUM_SECONDS)
+        throw new HostError('The host answered too slowly for k3s to be restarted in time. Check its load, then retry.');
+    return connection.run(script, '', Math.floor(remaining) - MARGIN_SECONDS, { outlivesConnection: true });
 }
 
 // EXTERNAL MODULE: ./lib/state/observed/preflight-evidence.js
@@ -5331,10 +5472,10 @@ function leftoverCommand(host, container, names, restores) {
 
 
 
-
 const STOP = 'docker stop -t 60';
 const CONTAINER_FUNCTIONS = (0,remote_script/* remoteScript */.m)('hosts/compose/containers.sh');
 const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
+const START = 'docker restart -t 60 "$new" >/dev/null || exit 1\necho "started $new"\n';
 const NOTHING_TO_DO = { result: step_result.OK };
 const refuse = (reason) => ({ result: (0,step_result/* failed */.g)(reason) });
 const NO_SERVER_TO_BACK_UP = refuse('The datastore cannot be backed up, because the server has no container.');
@@ -5407,7 +5548,7 @@ function startService(context, role) {
         const name = project.containers[otherRole(role)]?.name;
         return refuse(`The container ${name} is still running k3s, and a host can run only one role. Stop it, then retry.`);
     }
-    return { script: createContainerScript(project, role) + startScript(role === 'agent'), seconds: BUILD_SECONDS };
+    return { script: createContainerScript(project, role) + START, seconds: BUILD_SECONDS };
 }
 function refuseIfStartedSince(context, role) {
     const container = context.project.containers[role];
@@ -5442,10 +5583,7 @@ function restartService(context, step) {
             return NO_SERVER_TO_BACK_UP;
         recreate = stopAndBackUpScript(project.containers.server, recreate, step.keepsBackups);
     }
-    return {
-        script: requireImage + recreate + startScript(role === 'agent' || upgrade !== null),
-        seconds: BUILD_SECONDS,
-    };
+    return { script: requireImage + recreate + START };
 }
 function stopAndBackUpScript({ id, image }, afterCopy = '', keepsEarlier = false) {
     const server = {
@@ -5498,10 +5636,6 @@ function createContainerScript({ containers, definitions }, role) {
 }
 function stopScript(container) {
     return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
-}
-function startScript(isWatched) {
-    const watch = isWatched ? `${(0,assets/* asset */.LY)('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
-    return `docker restart -t 60 "$new" || exit 1\n${watch}`;
 }
 function recordServersScript(host) {
     return writeRoleFilesScript({ servers: declaredNames(host).join(' ') });
@@ -5771,6 +5905,9 @@ async function copy_to_new_role_run(own, container, script, seconds = COPY_SECON
 
 
 
+
+
+
 const compose = {
     observe: observe,
     inspectStart: inspectStart,
@@ -5825,11 +5962,28 @@ async function inspectAndExecute(own, step, observed, template) {
     }
     const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
     const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
+    if ('script' in work && step.action === 'restart-service')
+        return watchStart(own, step, await runRestart(own.connection, projectPreamble(own.host) + work.script, step));
+    if ('script' in work && step.action === 'start-service')
+        return watchStart(own, step, await runInProject(own, work.script, work.seconds ?? 60));
     const result = 'script' in work ? await runStep(own, work.script, work.seconds) : work.result;
     if (!result.ok || step.action !== 'prepare-service')
         return result;
     const keepsDatastore = step.role === 'server' && (0,known/* valueOr */.dd)(observed.datastore, null) !== 'none';
     return keepsDatastore ? step_result.OK : moveManifests(own, step, template).catch(notMoved);
+}
+async function watchStart(own, step, start) {
+    const result = toStepResult(start);
+    if (start.kind !== 'done' || (step.role === 'server' && step.version === undefined))
+        return result;
+    const id = (0,remote_output/* fieldIn */.CK)(start.stdout, 'started');
+    const inspect = `docker inspect --format '{{.State.Status}} {{.RestartCount}}' ${(0,quoting/* quote */.hD)(id)}`;
+    const read = async () => {
+        const [status = '', count] = outputOf(await runInProject(own, inspect, 30)).split(' ');
+        return { state: 'running', ...readRestarts(status, Number(count) || 0) };
+    };
+    const crashed = (0,step_result/* failed */.g)(`The k3s container keeps exiting after its start. Run "docker logs ${id}" for details.`);
+    return { ...result, ...(await survivesStart(read).then((hasStarted) => (hasStarted ? step_result.OK : crashed), asFailure)) };
 }
 const notMoved = onHostError(({ message }) => (0,step_result/* failed */.g)(`The manifests could not be moved. ${message}`));
 async function fence({ connection, host }, observed) {
@@ -6538,6 +6692,10 @@ const JOIN_FILE = `${ROLE_DIRECTORY}/join.env`;
 const SECRETS_CHECKED_FILE = `${ROLE_DIRECTORY}/secrets-checked`;
 async function systemctl({ connection }, command, unit, seconds) {
     return run(connection, `read -r unit && systemctl ${command} "$unit"`, [unit], seconds);
+}
+function machine_readRestarts(properties) {
+    const restarts = Number(properties.get('NRestarts')) || 0;
+    return { restarts, awaitsRestart: properties.get('SubState') === 'auto-restart' };
 }
 function persistentUnits({ units }) {
     return units.filter(({ path }) => !path.startsWith('/run/'));
@@ -8239,10 +8397,9 @@ function observation_observeService(machine, role) {
     if (unit === undefined)
         return { state: 'absent', name: '', guarded: hasGuards(machine), restarts: 0, instance: '' };
     const { properties } = unit;
-    const restarts = Number(properties.get('NRestarts')) || 0;
+    const { restarts, awaitsRestart } = machine_readRestarts(properties);
     const state = classifyUnit(unit, role);
     const ageSeconds = ageSecondsOf(machine, unit);
-    const awaitsRestart = properties.get('SubState')?.startsWith('auto-restart') === true;
     return {
         state,
         ...assessStability({ state, awaitsRestart, restarts, ageSeconds }),
@@ -8456,21 +8613,28 @@ async function preparedToken(machine, step, peer) {
 
 
 
-const START_SECONDS = 20;
-const STEADY_SECONDS = 4;
+
+
 const STOP_SECONDS = 120;
 async function service_startService(machine, role) {
+    const { unit, runs } = await prepareStart(machine, role);
+    if (runs === role)
+        return;
+    await run(machine.connection, `systemctl stop ${(0,quoting/* quote */.hD)(unit)} || exit 1\n${startScript(unit)}`, [], STOP_SECONDS);
+    await service_watchStart(machine, unit);
+}
+async function prepareStart(machine, role) {
     const other = machine.units.find(({ runs }) => runs !== null && runs !== role);
     if (other !== undefined)
         throw new HostError(`${other.unit} is still running k3s ${other.runs}, which uses the same ports and data. Stop it, then retry.`);
     const found = findUnitToStart(machine, role);
-    const { unit } = found;
     if (!isGuarded(found) || !hasGuards(machine))
         await installGuards(machine);
-    await systemctl(machine, 'enable', unit);
-    if (found.runs === role)
-        return;
-    await launch(machine, unit);
+    await systemctl(machine, 'enable', found.unit);
+    return found;
+}
+function startScript(unit, verb = 'start') {
+    return `systemctl reset-failed ${(0,quoting/* quote */.hD)(unit)} 2>/dev/null; systemctl ${verb} --no-block ${(0,quoting/* quote */.hD)(unit)}`;
 }
 function findUnitToStart(machine, role) {
     const found = persistentUnits(machine).findLast((each) => each.role === role);
@@ -8478,41 +8642,50 @@ function findUnitToStart(machine, role) {
         throw new HostError(`${machine.host.name} has no unit that starts k3s ${role}. Install k3s there as ${(0,manual/* manualLink */.RV)((0,tools/* toolOf */.wS)(machine.host).guide)} describes, then retry.`);
     return found;
 }
-async function service_restartService(machine, role, { roleFile }) {
+async function service_restartService(machine, role, { roleFile }, restart = { install: ':' }) {
+    const installAndRun = async (...commands) => {
+        const script = [restart.install, ...commands].map((each) => `${each} || exit 1\n`).join('');
+        outputOf(await runRestart(machine.connection, script, restart));
+    };
     const units = findUnitsInRole(machine, role);
     if (!units.every(isGuarded)) {
         await installGuards(machine);
         if (role === 'server')
-            return;
+            return installAndRun();
     }
     const active = persistentUnits(machine).find((each) => each.runs === role && each.properties.get('ActiveState') === 'active');
     const isOnlyServerUnit = role === 'server' && roleFile === role && units.length === 1;
-    if (isOnlyServerUnit && active !== undefined)
-        return restartUnit(machine, active);
-    for (const { unit } of units)
-        await systemctl(machine, 'stop', unit, 120);
+    if (isOnlyServerUnit && active !== undefined) {
+        await installAndRun(startScript(active.unit, 'restart'));
+        return watchRestart(machine, active);
+    }
+    const stops = units.map(({ unit }) => `systemctl stop ${(0,quoting/* quote */.hD)(unit)}`);
     const mayStart = (roleFile ?? role) === role;
-    if (mayStart)
-        await service_startService(await inspectMachine(machine.connection, machine.host), role);
+    if (!mayStart)
+        return installAndRun(...stops);
+    const { unit } = await prepareStart(await inspectMachine(machine.connection, machine.host), role);
+    await installAndRun(...stops, startScript(unit));
+    await service_watchStart(machine, unit);
 }
-async function restartUnit(machine, { unit, properties }) {
-    await systemctl(machine, 'reset-failed', unit);
-    await systemctl(machine, 'restart --no-block', unit);
-    const hasRestarted = await watchUnit(STOP_SECONDS, async () => {
-        const invocation = await systemctl(machine, 'show --value -p InvocationID', unit);
-        return invocation.trim() !== properties.get('InvocationID');
+async function watchRestart(machine, { unit, properties }) {
+    const isNew = async () => (await systemctl(machine, 'show --value -p InvocationID', unit)).trim() !== properties.get('InvocationID');
+    const hasRestarted = await (0,wait/* waitFor */.f)(isNew, {
+        sleep: (0,wait/* realSleep */.u)(),
+        pauseSeconds: 1,
+        attempts: STOP_SECONDS,
+        until: Boolean,
     });
     if (hasRestarted)
-        return watchStart(machine, unit);
+        return service_watchStart(machine, unit);
     throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
 }
-async function restartWithBackup(machine, install, keepsEarlier = false) {
+async function restartWithBackup(machine, restart, keepsEarlier = false) {
     const server = describeSqliteServer(machine);
-    const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`, keepsEarlier);
-    const result = toStepResult(await machine.connection.run(script, '', BACKUP_SECONDS));
+    const script = backUpScript(server, `${restart.install} || exit 1\n${server.start} || exit 1`, keepsEarlier);
+    const result = toStepResult(await runRestart(machine.connection, script, restart));
     if (!result.ok)
         return result;
-    const started = await watchStart(machine, findUnitToStart(machine, 'server').unit).then(() => step_result.OK, asFailure);
+    const started = await service_watchStart(machine, findUnitToStart(machine, 'server').unit).then(() => step_result.OK, asFailure);
     return { ...result, ...started };
 }
 async function stopWithBackup(machine, observed) {
@@ -8521,40 +8694,31 @@ async function stopWithBackup(machine, observed) {
 }
 function describeSqliteServer(machine) {
     const units = findUnitsInRole(machine, 'server').map(({ unit }) => (0,quoting/* quote */.hD)(unit));
-    const unit = (0,quoting/* quote */.hD)(findUnitToStart(machine, 'server').unit);
+    const { unit } = findUnitToStart(machine, 'server');
     return {
         dataDir: machine.dataDir,
         shell: 'sh',
         stop: `systemctl stop ${units.join(' ')}`,
-        isStopped: `[ "$(systemctl show --value -p MainPID ${unit})" = 0 ]`,
-        start: `systemctl reset-failed ${unit} 2>/dev/null; systemctl start --no-block ${unit}`,
+        isStopped: `[ "$(systemctl show --value -p MainPID ${(0,quoting/* quote */.hD)(unit)})" = 0 ]`,
+        start: startScript(unit),
     };
 }
 function findUnitsInRole({ units }, role) {
     return units.filter((unit) => unit.runs === role || (unit.runs === null && unit.role === role));
 }
-async function launch(machine, unit) {
-    const reset = 'read -r unit && systemctl stop "$unit" && { systemctl reset-failed "$unit" || true; }';
-    await run(machine.connection, reset, [unit], 120);
-    await systemctl(machine, 'start --no-block', unit);
-    await watchStart(machine, unit);
-}
-async function watchStart(machine, unit) {
-    let steady = 0;
-    await watchUnit(START_SECONDS, async () => {
-        const output = (await systemctl(machine, 'show -p ActiveState -p Result -p NRestarts', unit)).split('\n');
-        if (output.includes('Result=exec-condition'))
+async function service_watchStart(machine, unit) {
+    const hasStarted = await survivesStart(async () => {
+        const output = await systemctl(machine, 'show -p ActiveState -p SubState -p Result -p NRestarts', unit);
+        const properties = new Map(output.split('\n').map((line) => line.split('=')));
+        const state = properties.get('ActiveState');
+        if (properties.get('Result') === 'exec-condition')
             throw await startError(machine, unit, 'was blocked by its guards');
-        if (output.includes('ActiveState=failed') || !output.includes('NRestarts=0'))
+        if (state === 'failed')
             throw await startError(machine, unit, 'exited immediately after starting');
-        steady = output.includes('ActiveState=active') ? steady + 1 : 0;
-        return steady >= STEADY_SECONDS;
+        return { state: state === 'active' ? 'running' : 'starting', ...machine_readRestarts(properties) };
     });
-}
-async function watchUnit(seconds, check) {
-    const sleep = (0,wait/* realSleep */.u)();
-    await sleep(1000);
-    return (0,wait/* waitFor */.f)(check, { sleep, pauseSeconds: 1, attempts: seconds, until: Boolean });
+    if (!hasStarted)
+        throw await startError(machine, unit, 'keeps exiting after its start');
 }
 async function startError({ connection, host }, unit, problem) {
     const [line = ''] = await (0,logs/* readLog */.x6)(connection, host, unit, 1);
@@ -8835,9 +8999,6 @@ async function stage(installation, version, binary, digest) {
         return error instanceof CommandError ? error.output : error.message.replace(/\.$/, '');
     }
 }
-async function installBinary(installation, replacement) {
-    await run(installation.connection, await prepareInstallScript(installation, replacement), [], HASH_SECONDS);
-}
 async function prepareInstallScript(installation, { version, keepsRelease = '', isCrashing }) {
     if (await violatesPin(installation, (0,k3s_version/* releaseOf */.l7)(version)))
         throw new HostError(`The binary of k3s ${version} is missing or does not match ${variables/* K3S_SHA256 */.GD}. Run the upgrade again.`);
@@ -8881,7 +9042,7 @@ const systemd = {
         if (step.action === 'stop-service' && step.backsUp)
             return stopWithBackup(machine, observed);
         if (step.action === 'restart-service' && step.backsUp)
-            return upgradeWithBackup(machine, step);
+            return restartWithBackup(machine, await withInstallation(machine, step), step.keepsBackups);
         await executeAction(machine, step, observed, (role) => inspectTemplate(peer, role));
         return step_result.OK;
     },
@@ -8923,15 +9084,13 @@ function describeInstallation(machine, { role, version = '' }) {
     const pin = (0,k3s_version/* versionsDiffer */.Oi)(version, host.k3sVersion?.text ?? '') ? undefined : host.k3sVersion?.pin;
     return { name: host.name, connection, dataDir, pin, program: observation_observeService(machine, role).program ?? 'k3s' };
 }
-function describeReplacement(machine, step) {
+async function withInstallation(machine, step) {
     const { role, version, keepsRelease, replacesFailed } = step;
+    if (version === undefined)
+        return { ...step, install: ':' };
     const isCrashing = replacesFailed === true || observation_observeService(machine, role).isCrashLooping === true;
-    return version === undefined ? null : { version, keepsRelease, isCrashing };
-}
-async function upgradeWithBackup(machine, step) {
-    const replacement = describeReplacement(machine, step);
-    const install = replacement ? await prepareInstallScript(describeInstallation(machine, step), replacement) : ':';
-    return restartWithBackup(machine, install, step.keepsBackups);
+    const replacement = { version, keepsRelease, isCrashing };
+    return { ...step, install: await prepareInstallScript(describeInstallation(machine, step), replacement) };
 }
 async function inspectTemplate(peer, role) {
     if (peer?.host.runtime !== 'native')
@@ -8942,12 +9101,8 @@ async function executeAction(machine, step, observed, templateFor) {
     switch (step.action) {
         case 'install-guards':
             return installGuards(machine);
-        case 'restart-service': {
-            const replacement = describeReplacement(machine, step);
-            if (replacement !== null)
-                await installBinary(describeInstallation(machine, step), replacement);
-            return service_restartService(machine, step.role, observed);
-        }
+        case 'restart-service':
+            return service_restartService(machine, step.role, observed, await withInstallation(machine, step));
         case 'clean-agent':
             return server_leftovers_cleanAgent(machine, await templateFor('agent'), step.flags);
         case 'purge-keys':
@@ -10434,8 +10589,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/commands/execution/clients.js + 122 modules
-var clients = __webpack_require__(18207);
+// EXTERNAL MODULE: ./lib/commands/execution/clients.js + 124 modules
+var clients = __webpack_require__(80173);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var operations_remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
@@ -10655,7 +10810,7 @@ class PreflightGate {
         const hasRetryableRefusal = scope.refusals.some(({ retryable }) => retryable);
         if (this.#repairableHosts === null && !hasRetryableRefusal)
             this.#repairableHosts = brokenHosts;
-        const held = this.boundHosts.filter((name) => wouldChangeRole(scope, next.steps, name));
+        const held = this.boundHosts.filter((name) => wouldChangeRoleOrRelease(scope, next.steps, name));
         const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !held.includes(name));
         return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
     }
@@ -10669,9 +10824,10 @@ function hasPassedFor({ preflight, changingHosts }, hosts) {
 function listDrainedReplacements({ facts, joining }) {
     return (0,lists/* namesOf */.eZ)(joining.filter((host) => host.did('drain') && (0,dead_voters/* isPendingReplacement */.yi)(facts, host)));
 }
-function wouldChangeRole({ facts }, steps, name) {
+function wouldChangeRoleOrRelease(scope, steps, name) {
     const isPrepared = steps.some(({ action, host }) => action === 'prepare-service' && host === name);
-    return isPrepared || facts.host(name)?.isMember === true;
+    const isUpgraded = scope.steps.some((step) => step.host === name && 'version' in step && step.version);
+    return isPrepared || isUpgraded || scope.facts.host(name)?.isMember === true;
 }
 function blocksAnyOf({ results }, names) {
     return results.some(({ effect, hosts }) => effect === 'blocks' && hosts.some((name) => names.includes(name)));
@@ -11566,6 +11722,8 @@ var reconcile_clients = __webpack_require__(43920);
 var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/state/observed/host.js
 var observed_host = __webpack_require__(39162);
+// EXTERNAL MODULE: ./lib/state/pods/workloads.js
+var workloads = __webpack_require__(39556);
 // EXTERNAL MODULE: ./lib/state/upgrade/way-back.js
 var way_back = __webpack_require__(4181);
 // EXTERNAL MODULE: ./lib/state/volumes.js
@@ -11587,17 +11745,20 @@ function createInterruptSignal({ signal, clients }) {
 
 
 
-const RESTART_SECONDS = 180;
 async function withCheckpoints(step, host, context, execute) {
     const record = (0,maintenance_progress/* ownMaintenance */.wI)(context.facts);
     if (record === null)
-        return execute();
-    if ((0,step_properties/* restartsService */.qM)(step))
+        return execute(step);
+    if (step.action === 'restart-service' || step.action === 'run-command')
         return restartWithCheckpoints(step, host, record, context, execute);
-    const result = await execute();
-    const isLate = !result.ok && (0,step_properties/* expectsRunningService */.fk)(step) && !isInterrupted(context);
-    if (isLate && record.active !== null)
-        await storeMaintenance({ ...record, active: { ...record.active, isLate } }, host, context);
+    const result = await execute(step);
+    if (result.ok || record.active === null || isInterrupted(context))
+        return result;
+    const isLate = (0,step_properties/* expectsRunningService */.fk)(step);
+    const isOwnTurn = record.active.host === host.name && context.facts.state.intent.revertsUpgrade === undefined;
+    const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && isOwnTurn;
+    if (isLate || awaitsWorkloads)
+        await storeMaintenance({ ...record, active: { ...record.active, isLate, awaitsWorkloads } }, host, context);
     return result;
 }
 async function restartWithCheckpoints(step, host, record, context, execute) {
@@ -11606,11 +11767,11 @@ async function restartWithCheckpoints(step, host, record, context, execute) {
     const servers = apiServersFor(facts, host.name);
     const reachesKubelet = await clients.cluster.reachesKubelet(servers, host.host.nodeName ?? '');
     const before = { reachesKubelet, ...(0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host) };
-    const timeoutSeconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
-    const stored = await checkpoint({ ...before, deadline: clients.clock() + timeoutSeconds * 1000 });
+    const deadline = clients.clock() + (step.action === 'run-command' ? step.timeoutSeconds : (0,step_properties/* restartSeconds */.Xd)(step)) * 1000;
+    const stored = await checkpoint({ ...before, deadline });
     if (!stored.ok)
         return stored;
-    const result = await execute();
+    const result = await execute(step.action === 'restart-service' ? { ...step, deadline } : step);
     if (isInterrupted(context))
         return result;
     if (!result.ok) {
@@ -11661,8 +11822,6 @@ async function storeMaintenance(planned, host, { facts, clients, backups }, hist
     return result.ok ? step_result.OK : (0,step_result/* failed */.g)(`Could not write the ConfigMap kube-system/fleet-role: ${result.reason}`);
 }
 
-// EXTERNAL MODULE: ./lib/state/pods/workloads.js
-var workloads = __webpack_require__(39556);
 // EXTERNAL MODULE: ./lib/state/upgrade/progress.js
 var progress = __webpack_require__(27611);
 ;// CONCATENATED MODULE: ./lib/reconcile/restart/runner-steps.js
@@ -11746,6 +11905,7 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
+
 async function executeStep(step, context) {
     const host = context.facts.host(step.host);
     if (host === undefined)
@@ -11755,13 +11915,22 @@ async function executeStep(step, context) {
         return recorded;
     if (step.action === 'record-maintenance')
         discardStaleObservations(step.record.pending, context);
-    return withCheckpoints(step, host, context, async () => {
+    const stagingError = await stageReplacement(step, host, context);
+    return withCheckpoints(step, host, context, async (withDeadline) => {
         const { clock, debug } = context.clients;
         const startedAt = clock();
-        const result = await dispatch(step, host, context);
+        const result = await dispatch(withDeadline, host, context);
         debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
-        return result;
+        return result.ok ? result : { ...result, reason: stagingError ?? result.reason };
     });
+}
+async function stageReplacement(step, { host }, { clients }) {
+    if (step.action !== 'restart-service' || !step.replacesFailed)
+        return null;
+    const progress = (text) => clients.onWait?.(text);
+    const start = await clients.hosts.inspectStart(host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
+    const why = start.kind === 'known' ? (start.value.image?.error ?? start.value.binary?.obstacle?.why) : start.why;
+    return why ? `k3s ${step.version} could not be put on ${step.host}: ${why}.` : null;
 }
 function discardStaleObservations(pendingHosts, { facts, observations }) {
     const isRestartOrUpgrade = facts.state.intent.maintenance !== undefined;
@@ -11804,10 +11973,6 @@ async function executeOnHost(step, host, context) {
     const verified = await (0,certificate_names/* verifyBeforeJoining */.FI)(facts, step, clients);
     if (!verified.ok)
         return verified;
-    if (step.action === 'restart-service' && step.replacesFailed) {
-        const progress = (text) => clients.onWait?.(text);
-        await clients.hosts.inspectStart(host.host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
-    }
     const template = 'like' in step ? facts.host(step.like ?? '')?.host : null;
     if (context.hasSlept())
         return (0,step_result/* failed */.g)('This machine slept before the step began. Run this again.');
@@ -11815,6 +11980,8 @@ async function executeOnHost(step, host, context) {
     const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template ?? null);
     if (result.backup !== undefined)
         noteBackup(step.host, result.backup, context);
+    if (step.action === 'restart-service' && !result.ok && result.wasDisconnected && !context.hasSlept())
+        await clients.sleep(step.deadline ? Math.max(0, step.deadline - clients.clock()) : (0,step_properties/* restartSeconds */.Xd)(step) * 1000);
     if (!result.ok)
         return result;
     if (step.action === 'purge-keys')
@@ -11859,6 +12026,10 @@ async function executeThroughApi(step, host, context) {
     const through = apiServersFor(facts, step.host);
     const watched = watchedServers(facts, step).map((server) => server.host);
     const result = await clients.cluster.executeStep(through, step, host.host.nodeName, watched);
+    if (result.ok && result.keptPods !== undefined) {
+        const message = `These pods stayed on ${step.host}, and were not restarted: ${(0,workloads/* listObjects */.L)(result.keptPods)}.`;
+        context.notes.push({ code: 'pods-stayed', message, hosts: [step.host] });
+    }
     if (result.ok || !result.hasTimedOut)
         return result;
     if (step.action === 'await-workloads')
@@ -11868,8 +12039,10 @@ async function executeThroughApi(step, host, context) {
 }
 function reportUnreadyWorkloads(step, reason, { notes }) {
     const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
-    if (step.ifUnready === 'fails')
-        return (0,step_result/* failed */.g)(`${message} To continue regardless, add ${(0,option_names/* formatIgnoreOption */.bz)('workloads')}.`);
+    if (step.ifUnready === 'fails') {
+        const override = `To continue regardless, add ${(0,option_names/* formatIgnoreOption */.bz)('workloads')}.`;
+        return { ok: false, reason: `${message} ${override}`, hasTimedOut: true };
+    }
     notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
     return step_result.OK;
 }
@@ -12377,7 +12550,8 @@ async function setAsideIfInterrupted({ options, lock, steps }, running) {
 }
 async function hasAgentGoneOffline({ view, options }, step) {
     const { host } = view.facts().host(step.host) ?? {};
-    if (step.action !== 'drain' || host?.role !== 'agent' || view.state.intent.maintenance?.host !== null)
+    const waitsForPods = (0,step_properties/* matchesAny */._I)(step, ['drain', 'await-workloads']);
+    if (!waitsForPods || host?.role !== 'agent' || view.state.intent.maintenance?.host !== null)
         return false;
     if (options.signal.aborted)
         return false;
@@ -12535,6 +12709,7 @@ function describeUnschedulablePods(workloads) {
 
 
 
+
 async function noteFailureLogs({ view, steps, outcome, notes, options }) {
     const facts = view.facts();
     const failedStarts = steps.started.filter((step) => step.state === 'failed' && (0,step_properties/* expectsRunningService */.fk)(step));
@@ -12546,7 +12721,7 @@ async function noteFailureLogs({ view, steps, outcome, notes, options }) {
         const host = facts.host(step.host);
         const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
         const service = host?.service(role)?.name;
-        if (host === undefined || !service)
+        if (host === undefined || !service || (0,roll_back/* failedBeforeStart */.fV)(view.start.facts, facts, step))
             continue;
         if (step.action === 'run-command' && host.isInService)
             continue;
@@ -12874,12 +13049,13 @@ function toFailure(failure, advice) {
         };
     }
     const { step, reason, precedesCancellation = false } = failure;
+    const installsInOutage = step.action === 'restart-service' && step.restoresApi && step.replacesFailed;
     return {
         step: `${step.action} ${step.host}`,
         host: step.host,
         reason,
         cause: `${step.isRollback ? "The rollback's step" : 'The step'} "${(0,step_descriptions/* describeStep */.E)(step)}" failed: ${reason}`,
-        fix: advice,
+        fix: installsInOutage ? adviseRetry((0,option_names/* commandFor */.Fw)('upgrade')) : advice,
         precedesCancellation,
     };
 }
@@ -13024,6 +13200,7 @@ var after_apply = __webpack_require__(92000);
 
 
 
+
 function upgradesAnyCluster({ inputs }) {
     return inputs.some(({ desired }) => desired.cluster.settings?.upgradesOnApply);
 }
@@ -13084,6 +13261,7 @@ async function upgrade(request, applyAccess, applies, forecasts) {
     }
     if (due.length === 0)
         return null;
+    (0,option_names/* markAsUpgrading */.Zp)();
     const { ignorePreflight } = context.settings;
     const repeat = (0,operations_remedy/* quoteCommands */.PH)({
         kind: 'maintenance',
@@ -13095,7 +13273,6 @@ async function upgrade(request, applyAccess, applies, forecasts) {
     return reconcileFleet(context, access, due, {
         repeat,
         isAllOrNothing: true,
-        continuesAfterDeferral: true,
         present: (plans) => join(applies, new Map(plans.map((plan) => [plan.cluster.name, plan]))),
         confirmedSteps: wasConfirmed ? shown.map((plan) => plan?.steps ?? []) : undefined,
     });
@@ -15276,7 +15453,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18207);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80173);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86146);
 
 
@@ -16805,7 +16982,7 @@ const crashLooping = (facts, host) => {
     const ifDamaged = mayRejoin(host)
         ? `. If the log shows a damaged datastore, run ${(0,remedy/* quoteCommands */.PH)((0,remedy/* rejoin */.AH)(name))}. To read the log`
         : '';
-    const hint = (0,progress/* listTriedReleases */.JG)(facts, host).length > 0 ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)([host], host.host.role);
+    const hint = (0,progress/* listTriedReleases */.JG)(facts, host).length > 0 ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(facts, [host], host.host.role);
     return referToLog(host, `k3s keeps exiting on ${name}.`, `${hint}Fix the error in its log${ifDamaged}:`);
 };
 const starting = (_facts, host) => {
@@ -18439,7 +18616,7 @@ function adviseFixingSqliteServer(facts) {
     const servers = listSqliteServers(facts);
     if (servers.length === 0)
         return null;
-    const text = `${(0,lost_quorum/* suggestFailedUpgrade */.oV)(servers)}${(0,sqlite_backup/* suggestDamagedSqlite */.Ut)(servers)}Fix the error in the k3s log:`;
+    const text = `${(0,lost_quorum/* suggestFailedUpgrade */.oV)(facts, servers)}${(0,sqlite_backup/* suggestDamagedSqlite */.Ut)(servers)}Fix the error in the k3s log:`;
     return (0,operations_advice/* advise */.TH)(text, ...servers.map(host_commands/* readLog */.x6));
 }
 function listSqliteServers(facts) {
@@ -18605,7 +18782,7 @@ function adviseLostQuorum(facts, evidence) {
     if (crashing.length > 0)
         faults.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(crashing)}.`);
     const fix = chooseFix(facts, evidence, crashing);
-    const advice = { ...fix, text: [...faults, suggestFailedUpgrade(crashing) + fix.text].join(' ') };
+    const advice = { ...fix, text: [...faults, suggestFailedUpgrade(facts, crashing) + fix.text].join(' ') };
     const { certain, possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
     const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
     return mayBeSqlite ? (0,_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_10__/* .addStaleIdentityAdvice */ .d)(facts, advice) : advice;
@@ -18636,13 +18813,13 @@ function isOnlyServer(facts, host) {
     const { certain, expected } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
     return expected.length === 1 || (certain.length === 1 && host.current?.joinUrl === '' && expected.every(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .isObserved */ .XJ));
 }
-function suggestFailedUpgrade(hosts, role = 'server') {
+function suggestFailedUpgrade(facts, hosts, role = 'server') {
     if (!hosts.some((host) => host.service(role)?.isCrashLooping && host.host.k3sVersion !== null))
         return '';
-    const forward = hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isLaterPatchDeclared */ .Do)
-        ? `install the declared release with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}, or `
-        : '';
-    return `If that began with a new k3s release, ${forward}put one back that works on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(hosts)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
+    const server = hosts.find((host) => host === (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findOnlyServer */ .zg)(facts) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isLaterPatchDeclared */ .Do)(host));
+    const suspect = server ? `its present release, ${server.current?.installedRelease}` : 'a new k3s release';
+    const forward = server ? `install the declared release with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}, or ` : '';
+    return `If that began with ${suspect}, ${forward}put one back that works on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(hosts)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
 }
 function listLastResort(unreachable, rebuild) {
     if (unreachable.length === 0)
@@ -27310,7 +27487,12 @@ function parseStateRecords(text) {
     }
 }
 function isWellFormed({ applied, begun, halted, maintenance, wayBack, nodes }) {
-    const ofNodes = nodes.flatMap(({ release, tried, marks }) => [release, tried, ...marks.values()]);
+    const ofNodes = nodes.flatMap(({ release, tried, installed, marks }) => [
+        release,
+        tried,
+        installed,
+        ...marks.values(),
+    ]);
     return (begun.concat(applied ?? []).every(_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isCommit */ .WM) &&
         [halted, maintenance?.target, wayBack?.release, ...ofNodes].every((each) => typeof (each ?? '') === 'string') &&
         nodes.every(({ hosts }) => typeof hosts === 'string') &&
@@ -27875,12 +28057,21 @@ const PATHS = [
     '$1/.orbstack/bin',
 ].join(':');
 function script_frame_frame(script, stdin, seconds, mark) {
-    const lines = stdin === '' || stdin.endsWith('\n') ? stdin : `${stdin}\n`;
-    return supervised('once', `{\n${script}\n} <<'${mark}-data'\n${lines}${mark}-data`, seconds, mark);
+    return supervised('watched', withInput(script, stdin, mark), seconds, mark);
+}
+function frameToFinish(script, stdin, seconds, mark) {
+    const work = `work() {\nsh -s "$1" <<'${mark}-work'\n${withInput(script, stdin, mark)}\n${mark}-work\n}\n`;
+    return unwatched(work + readScript('finish.sh'), seconds, mark);
 }
 function frameSession(script, seconds, mark) {
-    const definitions = `lifetime=${Math.ceil(seconds)}\nserve() {\n${script}\n}\n`;
-    return supervised('session', definitions + readScript('session.sh'), seconds, mark);
+    return unwatched(`serve() {\n${script}\n}\n${readScript('session.sh')}`, seconds, mark);
+}
+function withInput(script, stdin, mark) {
+    const lines = stdin === '' || stdin.endsWith('\n') ? stdin : `${stdin}\n`;
+    return `{\n${script}\n} <<'${mark}-data'\n${lines}${mark}-data`;
+}
+function unwatched(script, seconds, mark) {
+    return supervised('unwatched', `lifetime=${Math.ceil(seconds)}\n${readScript('lifetime.sh')}${script}`, seconds, mark);
 }
 function readScript(name) {
     return (0,assets/* asset */.LY)(`hosts/ssh/${name}`).replace(/^ *#.*\n/gm, '');
@@ -28016,9 +28207,10 @@ function createConnector(options) {
                 const failure = signal.aborted ? SHUTTING_DOWN : result;
                 return { ...failure, message: `${name}: ${failure.message}` };
             };
-            const run = (script, stdin, seconds) => afterLogin(() => inShell(async (shell, prefix) => {
+            const run = (script, stdin, seconds, runOptions) => afterLogin(() => inShell(async (shell, prefix) => {
                 const mark = `fleet-role-${(0,external_node_crypto_.randomUUID)()}`;
-                const result = await start(shell).exchange(prefix + script_frame_frame(script, stdin, seconds, mark), seconds);
+                const framed = (runOptions?.outlivesConnection ? frameToFinish : script_frame_frame)(script, stdin, seconds, mark);
+                const result = await start(shell).exchange(prefix + framed, seconds);
                 return parseFramedResult(result, mark, seconds);
             }));
             return {
@@ -31204,6 +31396,7 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'taken-out',
     'workloads-not-ready',
     'pods-stranded',
+    'pods-stayed',
     'unfinished-migration',
     'stale-watches',
     'leftover-keys',
@@ -31261,6 +31454,7 @@ function isRecordOf(record, { mode, host }) {
 /* harmony export */   Tk: () => (/* binding */ isPrerequisite),
 /* harmony export */   X6: () => (/* binding */ joinsOrLeaves),
 /* harmony export */   XJ: () => (/* binding */ showsRoleChange),
+/* harmony export */   Xd: () => (/* binding */ restartSeconds),
 /* harmony export */   Zm: () => (/* binding */ stopsService),
 /* harmony export */   _I: () => (/* binding */ matchesAny),
 /* harmony export */   bK: () => (/* binding */ confirmationKey),
@@ -31359,6 +31553,7 @@ const SHOWN_FIELDS = [
     'snapshot',
     'waits',
     'keepsPods',
+    'keepsBlocked',
     'stopsPods',
     'isIdle',
     'ifUnready',
@@ -31369,6 +31564,9 @@ const SHOWN_FIELDS = [
 function confirmationKey(step) {
     const fields = step;
     return JSON.stringify(SHOWN_FIELDS.map((field) => fields[field] ?? null));
+}
+function restartSeconds({ backsUp }) {
+    return backsUp ? 300 : 180;
 }
 function matchesAny(step, selectors) {
     return selectors.some((each) => (typeof each === 'string' ? each === step.action : each(step)));
@@ -33293,7 +33491,9 @@ function assumeApplyRecord(hosts, isEtcd, recorded) {
     const [current] = (0,state_record/* listMarked */.X)(recorded, 'active');
     const host = hosts.find(({ name }) => name === current);
     const member = host?.role === 'server' && isEtcd ? memberNameOf(host) : null;
-    const attempt = { instance: '', member, guarded: true, deadline: null, failed: true };
+    const awaitsWorkloads = (0,state_record/* listMarked */.X)(recorded, 'awaits-workloads').length > 0;
+    const instance = awaitsWorkloads ? ASSUMED : '';
+    const attempt = { instance, member, guarded: true, deadline: null, failed: !awaitsWorkloads, awaitsWorkloads };
     return {
         commit: ASSUMED,
         repository: '',
@@ -33323,7 +33523,7 @@ function assumeNode(role, ready, { release, tried, marks }) {
     };
     return role === 'server' ? { ...node, isVoter: true, hasServerMetadata: true } : node;
 }
-function assumeHost({ host, before }, { isEtcd, isManaged, rollsOut }, { marks }) {
+function assumeHost({ host, before }, { isEtcd, isManaged, rollsOut }, { installed, marks }) {
     const runningRole = before?.role ?? null;
     const joinUrl = before?.joinUrlFile ?? before?.joinUrl ?? '';
     const container = rollsOut && before?.runtime === 'compose' ? before : null;
@@ -33353,6 +33553,7 @@ function assumeHost({ host, before }, { isEtcd, isManaged, rollsOut }, { marks }
         token: (0,known/* known */.eO)(true),
         dataDir: host.dataDir,
         obstacle: null,
+        installedRelease: marks.includes('crashing') ? installed : undefined,
     };
 }
 function assumeServiceState(role, runningRole, declaredRole) {
@@ -33572,8 +33773,8 @@ function describeSkippedAgent(facts, host, observation) {
     let work = 'The inventory asks for no change there.';
     if ((0,deferred_work/* hasDeferredWork */.zd)(facts, host))
         work = `Its guards or join URL still have to be updated: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} ${when}.`;
-    else if ((0,progress/* upgradesOnApply */.$c)(facts) && (0,progress/* runsOlderVersion */.BE)(host))
-        work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} ${when}.`;
+    else if ((0,progress/* runsOlderVersion */.BE)(host))
+        work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${(0,option_names/* commandFor */.Fw)((0,progress/* upgradesOnApply */.$c)(facts) ? 'apply' : 'upgrade')} ${when}.`;
     const rollout = facts.state.intent.rollout ? ` Repeat the rollout ${when}.` : '';
     return `${describeErrorAndFix(host, observation)} The agent is skipped. ${work}${rollout}`;
 }
@@ -33790,6 +33991,8 @@ function releaseOf(step) {
 var running_versions = __webpack_require__(74743);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan = __webpack_require__(41729);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/go-back-advice.js
+var go_back_advice = __webpack_require__(58766);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(2862);
 // EXTERNAL MODULE: ./lib/fleet/diff/host-pairs.js
@@ -33832,6 +34035,7 @@ function serverRenameRefusals(state) {
 // EXTERNAL MODULE: ./lib/plan/simulate-run.js + 2 modules
 var simulate_run = __webpack_require__(19359);
 ;// CONCATENATED MODULE: ./lib/plan/make-plan.js
+
 
 
 
@@ -33916,7 +34120,7 @@ function collectNotes(state, atStart, steps, atEnd) {
         ...(0,assumed_datastore/* assumedDatastoreNotes */.nG)(state),
         ...(0,join_urls/* assumedJoinNotes */.gK)(atStart, steps),
         ...(0,state_notes/* collectStateNotes */.R)(state, atEnd),
-        ...(state.observed.isLive || steps.length === 0 ? (0,unfinished/* maintenanceNotes */.PL)(atStart) : []),
+        ...(state.observed.isLive || steps.length === 0 || (0,go_back_advice/* findFaultOfHost */.x6)(atStart) ? (0,unfinished/* maintenanceNotes */.PL)(atStart) : []),
         ...skippedServerNotes(atEnd),
         ...pendingNotes(atEnd),
         ...(0,playbooks/* provisioningNotes */.T)(atStart),
@@ -34885,8 +35089,9 @@ function planBeginning(facts, contacted, request, failed) {
     const queue = (0,select_hosts/* selectHosts */.sd)(facts, request);
     const available = queue.filter((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host));
     const [first] = available;
+    const required = queue.filter((host) => !(0,select_hosts/* catchesUpLater */.Zu)(facts, request, host));
     if (first === undefined)
-        return (0,host_plan/* stop */.ds)(checkQueue(facts, request, queue));
+        return (0,host_plan/* stop */.ds)(checkQueue(facts, request, required));
     const refused = checkQueue(facts, request, available);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
@@ -34980,7 +35185,7 @@ function planContinuation(facts, request, record) {
     const queue = unfinished.filter((each) => !(0,select_hosts/* isLeftForLater */.z4)(facts, each));
     const [host] = queue;
     if (host === undefined)
-        return planEnd(facts, record, unfinished);
+        return planEnd(facts, request, record, unfinished);
     const waiting = awaitDeadline(facts, record);
     if (waiting !== null)
         return waiting;
@@ -35053,15 +35258,19 @@ function finishHost(facts, request, host, record) {
     const finish = host.isTakenOut ? [] : (0,node_restart/* finishRestart */.BM)(facts, host);
     return (0,host_plan/* batch */.vA)(host.name, why, ...finish, { action: 'record-maintenance', record: updated });
 }
-function planEnd(facts, record, deferred) {
+function planEnd(facts, request, record, unfinished) {
     const unhealthy = (0,node_restart_checks/* checkHealth */.Ns)(facts);
     if (unhealthy.length > 0)
         return (0,host_plan/* stop */.ds)(unhealthy);
     const cordons = (0,node_restart_checks/* checkNoCordonLeft */.EH)(facts.hosts);
     if (cordons.length > 0)
         return (0,host_plan/* stop */.ds)(cordons);
+    const deferred = unfinished.filter((host) => !(0,select_hosts/* catchesUpLater */.Zu)(facts, request, host));
     if (deferred.length > 0)
         return (0,host_plan/* stop */.ds)([(0,maintenance_unfinished/* describeDeferred */.lL)(record, deferred)]);
+    const drained = unfinished.find((host) => host.isCordonedByUs);
+    if (drained)
+        return (0,host_plan/* batch */.vA)(drained.name, 'The node is upgraded in a later run.', { action: 'uncordon' });
     return (0,host_plan/* batch */.vA)(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 function checkFinished(facts, request) {
@@ -35069,7 +35278,8 @@ function checkFinished(facts, request) {
         const message = `The record of this ${request.mode} has disappeared from the ConfigMap kube-system/fleet-role. Find out what removed it, then run this again.`;
         return [{ code: 'not-verified', message, hosts: [] }];
     }
-    const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request).filter((host) => (0,select_hosts/* needsUpgrade */.CN)(host, request));
+    const isSkipped = (host) => host.desiredRole === 'agent' && !host.wasStarted;
+    const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request).filter((host) => (0,select_hosts/* needsUpgrade */.CN)(host, request) && !isSkipped(host));
     return [...(0,end_state/* checkEndState */.$j)(facts), ...outdated.flatMap((host) => (0,node_restart_checks/* refuseVersion */.tt)(host, (0,progress/* targetVersionOf */.FO)(host)))];
 }
 function planAbandonment(facts, record) {
@@ -35145,6 +35355,8 @@ function planMaintenance(facts, contacted, request) {
         return (0,host_plan/* stop */.ds)(needsOperator);
     if (record === null)
         return hasBegun ? (0,host_plan/* stop */.ds)(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
+    if ((0,match_record/* replacesRestart */.lj)(facts, request, record))
+        return planBeginning(facts, contacted, request);
     if ((0,match_record/* retargetsRecord */.X4)(facts, request, record))
         return planNewTarget(facts, contacted, request, record);
     return planContinuation(facts, request, record);
@@ -35982,20 +36194,17 @@ function assessStep(facts, step, voters, healthyBefore) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   x: () => (/* binding */ joinPlans)
 /* harmony export */ });
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(26884);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(41729);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46238);
-/* harmony import */ var _running_versions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74743);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41729);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(46238);
+/* harmony import */ var _running_versions_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74743);
 
 
 
-
-function joinPlans(apply, planned) {
-    if (planned === null)
+function joinPlans(apply, upgrade) {
+    if (upgrade === null)
         return apply;
-    const upgrade = { ...planned, refusals: planned.refusals.filter(({ defers }) => !defers) };
-    const notes = joinNotes(apply, planned);
-    const cluster = { ...apply.cluster, warnings: apply.cluster.warnings.filter((each) => !(0,_running_versions_js__WEBPACK_IMPORTED_MODULE_3__/* .isAboutVersions */ .x)(each)) };
+    const notes = joinNotes(apply, upgrade);
+    const cluster = { ...apply.cluster, warnings: apply.cluster.warnings.filter((each) => !(0,_running_versions_js__WEBPACK_IMPORTED_MODULE_2__/* .isAboutVersions */ .x)(each)) };
     if (upgrade.steps.length === 0 && upgrade.refusals.length === 0)
         return { ...apply, cluster, notes };
     const offset = apply.steps.length;
@@ -36006,7 +36215,7 @@ function joinPlans(apply, planned) {
         parts: { apply, upgrade },
         failedUpgrade: upgrade.failedUpgrade,
         purpose: [...apply.purpose, ...upgrade.purpose],
-        impact: (0,_impact_js__WEBPACK_IMPORTED_MODULE_2__/* .joinImpacts */ .YP)(apply.impact, upgrade.impact, offset),
+        impact: (0,_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .joinImpacts */ .YP)(apply.impact, upgrade.impact, offset),
         steps: [...apply.steps, ...upgrade.steps.map((step) => ({ ...step, number: offset + step.number }))],
         refusals: [...apply.refusals, ...upgrade.refusals],
         notes,
@@ -36019,18 +36228,11 @@ function joinPlans(apply, planned) {
 }
 function joinNotes(apply, upgrade) {
     const isProgress = ({ code }) => code === 'maintenance-pending';
-    const hasStopped = (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .hasBegunSteps */ .XS)(upgrade) && !upgrade.refusals.some(({ defers }) => defers);
     const all = [
         ...apply.notes.filter((note) => !isProgress(note)),
-        ...upgrade.notes.filter((note) => hasStopped || !isProgress(note)),
+        ...upgrade.notes.filter((note) => (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .hasBegunSteps */ .XS)(upgrade) || !isProgress(note)),
     ];
-    const distinct = [...new Map(all.map((note) => [`${note.code} ${note.message}`, note])).values()];
-    const skipped = new Set(distinct.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : [])));
-    const deferrals = upgrade.refusals.filter(({ defers, hosts }) => defers && !hosts.every((name) => skipped.has(name)));
-    return [
-        ...distinct,
-        ...deferrals.map(({ message, hosts, remedy = _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .MANUAL */ .vE }) => ({ code: 'maintenance-pending', message, hosts, remedy })),
-    ];
+    return [...new Map(all.map((note) => [`${note.code} ${note.message}`, note])).values()];
 }
 
 
@@ -38522,10 +38724,11 @@ function asUpgradeAfterApply(intent, clusters) {
 }
 function checkUnattended(facts) {
     const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
-    const halted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listHaltedHosts */ .UU)(facts);
+    const slow = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findNodeAwaitingWorkloads */ .SL)(facts);
+    const halted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listHaltedHosts */ .UU)(facts).filter((host) => slow === undefined || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade));
     if (record !== null) {
         const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
-        const isStillFailed = failed !== undefined && (!failed.isInService || !(0,_match_record_js__WEBPACK_IMPORTED_MODULE_4__/* .retargetsRecord */ .X4)(facts, record, record));
+        const isStillFailed = failed !== slow && failed !== undefined && (!failed.isInService || !(0,_match_record_js__WEBPACK_IMPORTED_MODULE_4__/* .retargetsRecord */ .X4)(facts, record, record));
         const unfinished = [...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnfinishedHosts */ .zK)(facts, record), ...(failed ? [failed] : [])];
         const needsDowngrade = unfinished.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsNewerVersion */ .iM) || (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .findServerNeedingRestore */ .Rb)(facts) !== undefined;
         const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
@@ -38677,17 +38880,22 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const retry = `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
+    const continuesByItself = named === null && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .upgradesOnApply */ .$c)(end) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findNodeAwaitingWorkloads */ .SL)(end) === host;
+    const retry = continuesByItself
+        ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`
+        : `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
     const { isApiUp } = end.members;
     const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeRestore */ .mZ)(end, { ...(0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .nextWayBack */ .K6)(start), ...saved });
     const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_7__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
     const wayBack = needsHands
         ? adviseOnOnlyServer(host, previous, restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
+    const choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
     const notes = isApiUp
         ? []
-        : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE }];
-    const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices: [retry, wayBack] };
+        : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE }];
+    const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices };
     return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
@@ -38734,23 +38942,27 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 /* harmony export */   bs: () => (/* binding */ declareAgain),
 /* harmony export */   eG: () => (/* binding */ unstartedReleaseNote),
 /* harmony export */   eh: () => (/* binding */ declareAgainFor),
-/* harmony export */   mZ: () => (/* binding */ describeRestore)
+/* harmony export */   h1: () => (/* binding */ describeFaultOfHost),
+/* harmony export */   mZ: () => (/* binding */ describeRestore),
+/* harmony export */   x6: () => (/* binding */ findFaultOfHost)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87199);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4181);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61042);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(61042);
 /* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60217);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(85315);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93041);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(64738);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(93041);
+
 
 
 
@@ -38773,10 +38985,10 @@ function declareAgain({ host }, version) {
 function declareAgainFor(hosts, version) {
     const [first] = hosts;
     const variable = first.host.k3sVersion?.variable ?? (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(first.host).versionVariable;
-    return `${declareAgain(first, version)} for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+    return `${declareAgain(first, version)} for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 function describeWayBack(facts, record, upgrade) {
-    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .listUnfinishedHosts */ .zK)(facts, record);
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
     const previous = failed && findPreviousVersion(facts, record, failed);
     if (!failed || !previous || record.usesCommand)
@@ -38788,10 +39000,23 @@ function describeWayBack(facts, record, upgrade) {
         return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
     return describeTakingAllBack(facts, upgrade, failed, previous);
 }
+function describeFaultOfHost(host, release, previous) {
+    if (previous === null || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .versionsDiffer */ .Oi)(host.current?.installedRelease ?? release, previous))
+        return null;
+    if (!(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_10__/* .isSafeToRollBack */ .Xl)(host, { release, before: { version: previous } }))
+        return null;
+    return `k3s exits on ${previous} too, so the fault is probably on ${host.name}, and not in the new release.`;
+}
+function findFaultOfHost(facts) {
+    const [record, failed] = [(0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts), (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts)];
+    if (!record || !failed)
+        return null;
+    return describeFaultOfHost(failed, (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '', findPreviousVersion(facts, record, failed));
+}
 function findPreviousVersion(facts, { active, target }, failed) {
     const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
     const version = own ?? (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
-    return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(version, each)) ? version : null;
+    return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
 function describeTakingAllBack(facts, upgrade, failed, previous) {
     return adviseGoingBack(facts, upgrade, () => previous, declareAgain(failed, previous)).text;
@@ -38802,7 +39027,7 @@ function describeTakingAgentsBack(facts, upgrade, agents, goal) {
 }
 function findServerNeedingRestore(facts, goal = _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO) {
     return facts.hosts.find((host) => {
-        const isDowngrade = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
+        const isDowngrade = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
         return host.hasServer && isDowngrade && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
     });
 }
@@ -38815,7 +39040,7 @@ function adviseGoingBack(facts, upgrade, goal, edit) {
         const apply = edit ? describeApplyAfterEdit() : `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.`;
         return { text: `${editFirst}${apply}`, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
     }
-    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
+    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
     const install = isDowngrade ? { ...upgrade, ignorePreflight: (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
     const text = `${editFirst}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(install, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
     return { text, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(install, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
@@ -38824,7 +39049,7 @@ function describeApplyAfterEdit() {
     return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.` });
 }
 function awaitsRepair(facts, host) {
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
         return false;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
         return false;
@@ -38835,14 +39060,14 @@ function awaitsRepair(facts, host) {
 function isApplyEnough(facts, goal) {
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const repaired = failed && awaitsRepair(facts, failed) ? failed : undefined;
-    const coversAllHosts = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.host === null;
+    const coversAllHosts = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.host === null;
     const continuesUpgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && coversAllHosts && (failed === undefined || failed.isInService);
     if (repaired === undefined && !continuesUpgrade)
         return false;
     return facts.hosts.every((host) => {
-        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
+        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
             return host === repaired;
-        const needsHaltedRelease = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, goal(host));
+        const needsHaltedRelease = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, goal(host));
         return !needsHaltedRelease;
     });
 }
@@ -38865,7 +39090,7 @@ function describeAge({ state }, savedAt) {
     if (savedAt === null)
         return 'whose age is not on record';
     const seconds = Math.max(0, (state.observed.time ?? 0) - savedAt) / 1000;
-    return `saved ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatAge */ .nV)(seconds)} ago (${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatTime */ .fU)(savedAt / 1000)})`;
+    return `saved ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_15__/* .formatAge */ .nV)(seconds)} ago (${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_15__/* .formatTime */ .fU)(savedAt / 1000)})`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
     const release = server.nodeVersion;
@@ -38887,20 +39112,20 @@ function adviseOnHalted(facts, halted) {
     const servers = halted.filter((host) => host.hasServer);
     if (servers.length === 0)
         return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
-    const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
+    const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
     if (findServerNeedingRestore(facts, () => previous))
         return 'Declare a later release.';
     return `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, previous)} again or a later release.`;
 }
 function unstartedReleaseNote(facts, host) {
     const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host);
-    if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+    if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
         return null;
     const previous = host.nodeVersion;
     const othersKeepRelease = !host.hasServer || findServerNeedingRestore(facts, () => previous);
     const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
     const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host);
-    const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .minorReleaseOf */ .oG)(declared);
+    const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .minorReleaseOf */ .oG)(declared);
     const edit = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host) || isFixDeclared ? '' : `${declare}, and `;
     const isRepairedByApply = awaitsRepair(facts, host) && (edit !== '' || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared));
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
@@ -38918,7 +39143,8 @@ function unstartedReleaseNote(facts, host) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   FB: () => (/* binding */ findTarget),
 /* harmony export */   X4: () => (/* binding */ retargetsRecord),
-/* harmony export */   eq: () => (/* binding */ continuesRecord)
+/* harmony export */   eq: () => (/* binding */ continuesRecord),
+/* harmony export */   lj: () => (/* binding */ replacesRestart)
 /* harmony export */ });
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
 /* harmony import */ var _operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(171);
@@ -38949,6 +39175,14 @@ function retargetsRecord(facts, request, record) {
         return false;
     const covered = facts.hosts.filter(({ name }) => request.host === null || name === request.host);
     return covered.every((host) => host.entry.leaving || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .targetVersionOf */ .FO)(host) !== '');
+}
+function replacesRestart(facts, request, record) {
+    if (!_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.host !== null)
+        return false;
+    if (record.target !== null || record.usesCommand || record.active !== null)
+        return false;
+    const pending = record.pending.flatMap((name) => facts.host(name) ?? []);
+    return pending.length > 0 && pending.every((host) => host.desiredRole === 'agent' && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(host));
 }
 
 
@@ -39044,7 +39278,8 @@ function hasOtherRelease(facts, host) {
     const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
     if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(declared, previous))
         return tried.some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
-    return !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared) && tried.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
+    const isUntried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .exitsOnOtherRelease */ .gT)(host, declared) || tried.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
+    return isUntried && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared);
 }
 function checkPath(facts, host) {
     const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
@@ -39068,7 +39303,7 @@ function checkFailedUpgrade(facts, host) {
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
 function planRepairInOutage(facts, blocked) {
-    const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
+    const host = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findOnlyServer */ .zg)(facts);
     const [installed, version] = [host?.current?.installedRelease, host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host)];
     const request = facts.state.intent.maintenance;
     const isUpgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isOperatorsUpgrade */ .Ch)(facts) && !request?.usesCommand && !request?.abandons;
@@ -39100,6 +39335,7 @@ function planRepairInOutage(facts, blocked) {
 /* harmony export */   SV: () => (/* binding */ planUpgradeRollback),
 /* harmony export */   S_: () => (/* binding */ replaceRelease),
 /* harmony export */   Xl: () => (/* binding */ isSafeToRollBack),
+/* harmony export */   fV: () => (/* binding */ failedBeforeStart),
 /* harmony export */   v3: () => (/* binding */ hasReleaseFailed),
 /* harmony export */   x8: () => (/* binding */ findUnfinishedUpgrade),
 /* harmony export */   yj: () => (/* binding */ halt)
@@ -39131,6 +39367,8 @@ function findUnfinishedUpgrade(start, now, steps) {
     const host = start.host(last?.host ?? '');
     if (!last || !('version' in last) || !last.version || !host || start.state.intent.maintenance?.usesCommand)
         return null;
+    if (failedBeforeStart(start, now, last))
+        return null;
     if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done'))
         return null;
     const running = host.isInService ? host.node?.version : null;
@@ -39138,12 +39376,22 @@ function findUnfinishedUpgrade(start, now, steps) {
     const before = running && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(running, last.version) ? { ...recorded, version: running } : recorded;
     return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
+function failedBeforeStart(start, now, step) {
+    const host = now.host(step.host);
+    if (step.action !== 'restart-service' || step.state !== 'failed' || !step.version || !host)
+        return false;
+    if (host.keepsExiting)
+        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .exitsOnOtherRelease */ .gT)(host, step.version);
+    const service = host.service(step.role);
+    return service?.state === 'running' && service.instance === start.host(step.host)?.service(step.role)?.instance;
+}
 function hasReleaseFailed(start, upgrade, failedHosts) {
     const previous = upgrade.before.version ?? start.host(upgrade.host)?.current?.installedRelease ?? '';
     const isRepairBackwards = start.state.intent.maintenance === undefined && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, upgrade.release);
     return failedHosts.includes(upgrade.host) && !isRepairBackwards;
 }
-function isSafeToRollBack(host, { release, before: { version = '' } }) {
+function isSafeToRollBack(host, upgrade) {
+    const [release, version] = [upgrade.release, upgrade.before.version ?? ''];
     if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(version, release))
         return false;
     return host.host.role === 'agent' || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(release, version, !host.isOnSqlite);
@@ -39185,6 +39433,7 @@ function halt(facts, halts) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   CN: () => (/* binding */ needsUpgrade),
 /* harmony export */   Ny: () => (/* binding */ needsMaintenance),
+/* harmony export */   Zu: () => (/* binding */ catchesUpLater),
 /* harmony export */   s5: () => (/* binding */ listPendingNames),
 /* harmony export */   sd: () => (/* binding */ selectHosts),
 /* harmony export */   z4: () => (/* binding */ isLeftForLater),
@@ -39236,15 +39485,21 @@ function listPendingNames({ state }, { pending }) {
 function listUnfinishedHosts(facts, record) {
     const planned = new Map(facts.hosts.map((host) => [host.name, host]));
     const isInProgress = ({ name }) => name === record.active?.host;
+    const isDrained = (host) => host.did('drain', 'uncordon');
     return listPendingNames(facts, record)
         .flatMap((name) => planned.get(name) ?? [])
-        .toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)));
+        .toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)) || Number(isDrained(b)) - Number(isDrained(a)));
 }
 function isLeftForLater(facts, host) {
     const active = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active;
-    const isAgentInProgress = active?.host === host.name && active.member === null;
+    const isAgentInProgress = active?.host === host.name && active.member === null && !active.awaitsWorkloads;
     const isAway = (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
     return isAway && !isAgentInProgress;
+}
+function catchesUpLater(facts, request, host) {
+    if (!_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.host !== null || !isLeftForLater(facts, host))
+        return false;
+    return request.followsApply === true || !(host.answersSsh || host.isTakenOut);
 }
 
 
@@ -39316,6 +39571,9 @@ function describeUnfinished(facts, record, request) {
         sentences.push(`${activeHost.name} is cordoned.`);
     else if (active !== null && target !== null)
         sentences.push(`The new release has not been verified on ${active.host}.`);
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts);
+    if (fault !== null)
+        sentences.push(fault);
     const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
     const { text, remedy } = adviseOnRecord(facts, record, request);
     if (snapshot !== null && !text.includes(snapshot))
@@ -39345,14 +39603,17 @@ function adviseOnRecord(facts, record, request) {
     const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}`;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
         sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`);
+    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts) !== null)
+        sentences.push(`${wayOn}.`);
     else
         sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
     const remedy = orAbandon(record, record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(resume(record)));
     return { text: sentences.join(' '), remedy };
 }
 function adviseOnNewTarget(facts, record, declared) {
+    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
     if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .retargetsRecord */ .X4)(facts, record, record))
-        return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
+        return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. ${lead}`);
     const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
         return {
@@ -39464,22 +39725,24 @@ function checkCommandDeadline(facts) {
 /* harmony export */ });
 /* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(988);
 /* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(89441);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
 /* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35454);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26884);
 /* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3401);
-/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(88545);
+/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(88545);
 /* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(36084);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(36084);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(80314);
-/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(59089);
-/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68839);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(60217);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80314);
+/* harmony import */ var _text_quoting_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(96252);
+/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(59089);
+/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68839);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(60217);
+
 
 
 
@@ -39501,12 +39764,12 @@ function checkCommandDeadline(facts) {
 function refuse(code, { name }, message, remedy = _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE) {
     return [{ code, message, hosts: [name], remedy }];
 }
-const listHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_13__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
+const listHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
     if (host.isCordonedByUs)
         return true;
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
 }));
-const checkHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_13__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
+const checkHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
 function checkBeforeRestart(facts, host) {
     const outOfService = listHostsOutOfService(facts);
     const others = outOfService.filter((other) => other !== host);
@@ -39516,14 +39779,14 @@ function checkBeforeRestart(facts, host) {
     return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
 function checkQuorumKept(facts, host) {
-    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_11__/* .checkVoterRestart */ .S1)(facts, host) : null;
+    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__/* .checkVoterRestart */ .S1)(facts, host) : null;
     return refusal === null ? [] : [refusal];
 }
 function checkHealth(facts, hosts = facts.hosts) {
     const refused = (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkEndState */ .$j)(facts, hosts);
     if (refused.length > 0)
         return refused;
-    const finished = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
+    const finished = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
     return hosts.flatMap((host) => {
         const unmet = finished.includes(host.name) && host.current !== null ? (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) : null;
         return unmet === null ? [] : (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseUnmet */ .eq)(facts, host, unmet);
@@ -39531,13 +39794,13 @@ function checkHealth(facts, hosts = facts.hosts) {
 }
 function checkRestartable(facts, host) {
     const { name } = host;
-    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__/* .disruptionBlocker */ .C9)(facts, host);
+    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .disruptionBlocker */ .C9)(facts, host);
     if (blocker?.code === 'old-k3s') {
         const runs = facts.state.observed.isLive ? 'runs' : 'was declared with';
         const setting = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts)
             ? ` Set ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .UPGRADE */ .XU}: false until a supported release runs and is declared.`
             : '';
-        const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .OLDEST_SUPPORTED */ .nq} or later. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseUpgradeByHand */ .xp)(host.host)}${setting}`;
+        const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .OLDEST_SUPPORTED */ .nq} or later. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseUpgradeByHand */ .xp)(host.host)}${setting}`;
         return [(0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .withNewMessage */ .Ev)(blocker, message)];
     }
     if (blocker !== null)
@@ -39557,20 +39820,20 @@ function checkRole(facts, host) {
 function checkOtherServersUncordoned(facts, host) {
     if (host.desiredRole !== 'server')
         return [];
-    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .requireNoServerOut */ .A)(facts, host);
+    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .requireNoServerOut */ .A)(facts, host);
     if (takenOut !== null)
         return [takenOut];
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__/* .ignoresCheck */ .Y)(facts.state.intent, 'cordoned-server'))
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(facts.state.intent, 'cordoned-server'))
         return [];
     const other = facts.hosts.find((each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs);
     if (other === undefined)
         return [];
-    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
+    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or lift a leftover cordon with ${(0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_10__/* .quoteWords */ .AD)('kubectl', 'uncordon', other.host.nodeName ?? other.name)}. Then run this again. If you keep it cordoned on purpose, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
     return refuse('cordoned-server', host, message);
 }
 function checkNoCordonLeft(hosts) {
     const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
-    return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_17__/* .namesOf */ .eZ)(cordoned))];
+    return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_18__/* .namesOf */ .eZ)(cordoned))];
 }
 function refuseUntilApplied(hosts) {
     const cause = `An apply has work to do on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(hosts)}.`;
@@ -39590,12 +39853,12 @@ function refuseVersion(host, target) {
 }
 function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
     const { name, node, nodeVersion } = host;
-    const keepsVersion = !isUpgrade && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__/* .ignoresCheck */ .Y)(intent, 'version-skew');
-    if (keepsVersion && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .versionsDiffer */ .Oi)(before.version ?? '', nodeVersion)) {
+    const keepsVersion = !isUpgrade && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'version-skew');
+    if (keepsVersion && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(before.version ?? '', nodeVersion)) {
         const message = `k3s on ${name} has changed from ${before.version} to ${nodeVersion}. To change versions, use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('upgrade')}, which checks the path and the order. To accept this version and continue, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('version-skew')}.`;
         return refuse('not-verified', host, message);
     }
-    if (before.address === undefined || before.address === node?.address || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_16__/* .ignoresCheck */ .Y)(intent, 'node-address'))
+    if (before.address === undefined || before.address === node?.address || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'node-address'))
         return [];
     const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('node-address')}.`;
     return refuse('not-verified', host, message);
@@ -39614,14 +39877,16 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
 /* harmony import */ var _state_drain_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29483);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(36084);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(36084);
 /* harmony import */ var _state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17916);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66305);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85315);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27611);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66305);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85315);
+
 
 
 
@@ -39632,17 +39897,17 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 
 function beginRestart(facts, restart) {
     const { host, why, action } = restart;
-    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkBeforeRestart */ .dT)(facts, host);
+    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkBeforeRestart */ .dT)(facts, host);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused);
     const beforeRestart = [];
     if (host.isSteady && !host.isDrained)
         beforeRestart.push(buildDrain(facts, restart));
     beforeRestart.push(...(restart.preparation ?? []));
     if (beforeRestart.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host.name, why, ...beforeRestart);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...beforeRestart);
     const waits = restart.awaitsAtOnce ? awaitReturn(facts, restart, host.node?.beforeRestart ?? {}) : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
 }
 function withBackup(action) {
     if (action.action === 'restart-service')
@@ -39656,35 +39921,42 @@ function buildDrain({ members, hosts }, { host, action }) {
         return host.drainAction;
     if (members.nodes?.size === 1)
         return { ...host.drainAction, keepsPods: true };
+    let drain = host.drainAction;
+    if (action.version === undefined)
+        drain = { ...drain, keepsBlocked: true };
+    else if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(action.version) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(host.nodeVersion))
+        drain = { ...drain, keepsBlocked: true, keepsTied: true };
     const isOnlyServer = hosts.every((each) => each.isUp('server') === (each === host));
-    return isOnlyServer ? { ...host.drainAction, keepsDns: true } : host.drainAction;
+    return isOnlyServer ? { ...drain, keepsDns: true } : drain;
 }
 function recordNode(host) {
-    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
+    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
 }
 function verifyRestart(facts, restart, before) {
     const { host, why, action } = restart;
     const wasAwaitedSinceRestart = host.did('await-ready', action.action);
     if (!wasAwaitedSinceRestart)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
-    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
-    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused) : null;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
+    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
+    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused) : null;
 }
 function awaitReturn(facts, restart, before) {
     const { role } = restart.host.host;
     const { version } = restart.action;
-    const reachesKubelet = before.reachesKubelet === true && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoresCheck */ .Y)(facts.state.intent, 'node-address');
+    const reachesKubelet = before.reachesKubelet === true && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(facts.state.intent, 'node-address');
     const awaitReady = {
         action: 'await-ready',
         role,
         ...(version !== undefined && { version }),
         ...(reachesKubelet && { reachesKubelet }),
     };
-    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
+    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
 }
-function awaitsWorkloads({ state }, host) {
+function awaitsWorkloads(facts, host) {
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host)
+        return false;
     const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
-    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(state.intent);
+    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent);
 }
 function finishRestart(facts, host) {
     if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent))
@@ -39695,7 +39967,7 @@ function finishRestart(facts, host) {
 function buildWorkloadWait(facts, host) {
     const { state } = facts;
     let wait = { action: 'await-workloads', ifUnready: decideIfUnready(facts, host) };
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
         wait = { ...wait, acceptsStranded: true };
     if (host.node?.unschedulable && !host.isCordonedByUs)
         wait = { ...wait, staysCordoned: true };
@@ -39705,11 +39977,11 @@ function buildWorkloadWait(facts, host) {
 }
 function decideIfUnready(facts, host) {
     const { state } = facts;
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
         return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
     }
     const isRollout = (0,_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
-    const hasNewRelease = host.did('restart-service') && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
+    const hasNewRelease = host.did('restart-service') && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
     return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }
 
@@ -42031,6 +42303,8 @@ function listDisruptedNodes(facts, plan, changing, servers) {
             node: host.host.nodeName ?? host.name,
             isDrained: plan.has(host, 'drain'),
             keepsPods: ownSteps.some((step) => 'keepsPods' in step),
+            keepsBlocked: ownSteps.some((step) => 'keepsBlocked' in step),
+            keepsTied: ownSteps.some((step) => 'keepsTied' in step),
             keepsDns: ownSteps.some((step) => 'keepsDns' in step),
             podsSurvive: host.runsUnderSystemd && !endsPods,
             upgradesServer: host.desiredRole === 'server' && ownSteps.some(startsNewRelease),
@@ -43258,20 +43532,21 @@ function isOnProbation(observed) {
     const services = observed.kind === 'reached' ? (0,known/* valueOr */.dd)(observed.services, null) : null;
     return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;
 }
-async function withInstalledRelease({ cluster }, observed, hosts) {
-    const [server, ...others] = cluster.hosts.filter(({ role }) => role === 'server');
-    const own = observed.get(server?.name ?? '');
-    if (!server?.k3sVersion || others.length > 0 || own?.kind !== 'reached')
-        return observed;
-    if (!(0,known/* valueOr */.dd)(own.services, null)?.server.isCrashLooping)
-        return observed;
-    const step = { action: 'restart-service', role: 'server', host: server.name, why: '' };
-    const request = { step, versions: [], builds: false, progress() { } };
-    const { image, binary } = (0,known/* valueOr */.dd)(await hosts.inspectStart(server, request, null), null) ?? {};
-    const version = image?.version ?? binary?.installed;
-    if (version?.kind !== 'known')
-        return observed;
-    return new Map(observed).set(server.name, { ...own, installedRelease: version.value });
+async function withInstalledReleases({ cluster }, observed, hosts) {
+    const inspected = new Map(observed);
+    const inspect = async (host) => {
+        const own = observed.get(host.name);
+        if (!host.k3sVersion || own?.kind !== 'reached' || !(0,known/* valueOr */.dd)(own.services, null)?.[host.role].isCrashLooping)
+            return;
+        const step = { action: 'restart-service', role: host.role, host: host.name, why: '' };
+        const request = { step, versions: [], builds: false, progress() { } };
+        const { image, binary } = (0,known/* valueOr */.dd)(await hosts.inspectStart(host, request, null), null) ?? {};
+        const version = image?.version ?? binary?.installed;
+        if (version?.kind === 'known')
+            inspected.set(host.name, { ...own, installedRelease: version.value });
+    };
+    await Promise.all(cluster.hosts.map(inspect));
+    return inspected;
 }
 
 // EXTERNAL MODULE: ./lib/state/node-names/evidence.js + 1 modules
@@ -43437,7 +43712,7 @@ async function observeOnce(desired, clients, history, reusedHosts, earlier) {
     servers = new Map([...servers].filter(([, { sshError }]) => sshError === undefined));
     servers = await withEtcdLeaders(serving, servers, clients.hosts);
     const withMembers = await (0,only_members/* detectOnlyMembers */.d)(contacted, { hosts, servers }, clients.hosts);
-    const inspectedHosts = await withInstalledRelease(desired, withMembers, clients.hosts);
+    const inspectedHosts = await withInstalledReleases(desired, withMembers, clients.hosts);
     const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
     const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints, certificateNames };
     return (0,join_urls_endpoints/* withJoinUrlProbes */.po)(desired, observed, clients);
@@ -43596,9 +43871,11 @@ function buildDisruptions(workloads, targets, changes) {
         const keptDnsPods = dnsPods.every((pod) => pod.node === target.node && !isDnsPodMoved(pod)) ? dnsPods : [];
         const ownPods = clusterPods.filter((pod) => pod.node === target.node && (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isTerminating */.fy)(pod));
         const isLeftToFinish = (pod) => isRunner(pod) || (target.isDrained && (0,pods_workloads/* isRunningHelm */.WK)(pod));
-        const evictedPods = ownPods.filter((pod) => !isLeftToFinish(pod) && !(0,dns/* isReleased */.OZ)(pod) && !keptDnsPods.includes(pod));
-        const runnerPods = ownPods.filter(isRunner);
-        return { ...target, workloads, removedNodes, clusterPods, runnerPods, evictedPods, otherNodes, keptDnsPods };
+        const affected = ownPods.filter((pod) => !isLeftToFinish(pod) && !(0,dns/* isReleased */.OZ)(pod) && !keptDnsPods.includes(pod));
+        const keptTiedPods = affected.filter((pod) => target.keepsTied && !otherNodes.admits(pod));
+        const evictedPods = affected.filter((pod) => !keptTiedPods.includes(pod));
+        const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptTiedPods };
+        return { ...target, ...pods, workloads, removedNodes, otherNodes };
     });
 }
 function isEmptied({ isDrained, keepsPods }) {
@@ -43639,6 +43916,8 @@ function checkBudgets(disruption) {
     if (budgets.kind === 'unknown')
         return reportUnread('PodDisruptionBudgets', budgets, { isRequired: false });
     const blocked = findBlockedPods(disruption, budgets.value);
+    if (disruption.keepsBlocked)
+        return reportKeptPods(disruption, blocked);
     return [
         ...reportPermanentBlocks(disruption, blocked),
         ...reportDeadReplicas(disruption, blocked),
@@ -43666,13 +43945,23 @@ function findBlockedPods(disruption, budgets) {
     }
     return blocked;
 }
+function reportKeptPods({ node, keptTiedPods }, blocked) {
+    const kept = [
+        ...blocked.permanently.map(({ pod, cause }) => `${pod} (${cause})`),
+        ...blocked.byDeadReplicas.keys(),
+        ...blocked.forNow,
+        ...keptTiedPods.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (fits no other node)`),
+    ];
+    const evidence = `Unless they can leave by then, these pods keep running on ${node}: ${(0,pods_workloads/* listObjects */.L)(kept)}.`;
+    return kept.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
+}
 function reportPermanentBlocks({ node, isRemoved }, { permanently }) {
     const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
     const effectOfNoDrain = isRemoved
         ? 'ends the pods regardless'
         : 'leaves the pods in place, and interrupts runner jobs under Compose';
     return failIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => pod))} (${cause})`), 'Relax the budget until all these pods can be down at once. If the budget sets minAvailable, you can add ' +
-        `replicas on other nodes instead. Or set ${(0,option_names/* optionValue */.TN)('drain', 'none')}, which ${effectOfNoDrain}.`);
+        `replicas on other nodes instead. Or set ${(0,option_names/* optionValue */.TN)('drain', 'none')}, which ${effectOfNoDrain}.`).map((failure) => ({ ...failure, namesOverride: true }));
 }
 function reportDeadReplicas({ node }, { byDeadReplicas }) {
     const deadNodes = [...new Set([...byDeadReplicas.values()].flat().map((pod) => pod.node))];
@@ -43691,7 +43980,7 @@ function explainPermanentBlock(pod, budget, disruption) {
         return 'needs it, and there is no other node';
     const replicas = clusterPods.filter((each) => haveSameController(each, pod));
     const coversAllReplicas = replicas.every((each) => covers(budget, each) || each.phase === 'Pending');
-    if (budget.hasOwner || !(0,pods_workloads/* isReplica */.Pk)(pod) || !coversAllReplicas)
+    if (budget.owner !== null || !(0,pods_workloads/* isReplica */.Pk)(pod) || !coversAllReplicas)
         return null;
     if (budget.slack <= 0)
         return 'requires every replica';
@@ -43711,7 +44000,7 @@ function listStuckReplicas(pod, budget, disruption) {
 }
 function listBlockingDeadReplicas(pod, budget, disruption) {
     const { clusterPods, otherNodes, deadNodes = [] } = disruption;
-    if (!pod.ready || budget.hasOwner || deadNodes.length === 0)
+    if (!pod.ready || budget.owner !== null || deadNodes.length === 0)
         return [];
     const staysDown = (each) => each.controller?.kind === 'StatefulSet' || ((0,pods_workloads/* isReplica */.Pk)(each) && !(0,pods_workloads/* isTerminating */.fy)(each) && !otherNodes.admits(each));
     const dead = clusterPods.filter((each) => deadNodes.includes(each.node) && covers(budget, each) && staysDown(each));
@@ -44082,8 +44371,12 @@ function checkInspections(starts) {
         if (evidence.kind === 'known')
             return [];
         const text = `The ${role} service of ${host.name} could not be inspected: ${evidence.why}.`;
-        return (0,check/* createResultBuilder */.Vt)(chooseMainCheck(start))('unknown', [host.name], text, 'Fix that, then run this again.');
+        const result = (0,check/* createResultBuilder */.Vt)(chooseMainCheck(start));
+        return requireRelease(start, result('unknown', [host.name], text, 'Fix that, then run this again.'));
     });
+}
+function requireRelease({ version }, result) {
+    return version === undefined ? result : { ...result, bindsRepair: true };
 }
 function chooseMainCheck({ restartsUnit, version }) {
     if (!restartsUnit)
@@ -44097,7 +44390,7 @@ function checkImages(scope, starts, probes) {
             return [];
         const existence = checkImage(start, image);
         const version = checkImageVersion(scope, start, image, probes);
-        return version === null ? [existence] : [existence, version];
+        return (version === null ? [existence] : [existence, version]).map((result) => requireRelease(start, result));
     });
 }
 function checkImage({ host: { name }, role, version }, image) {
@@ -44335,7 +44628,7 @@ function checkTarget(scope, host, version, { obstacle, staleArchives }) {
     if (obstacle !== null) {
         const place = obstacle.kind === 'release' || obstacle.kind === 'download' ? '' : ` on ${name}`;
         const evidence = `k3s ${version} cannot be installed${place}: ${obstacle.why}.`;
-        return [result('failure', [name], evidence, describeFix(scope, host, obstacle))];
+        return [requireRelease({ version }, result('failure', [name], evidence, describeFix(scope, host, obstacle)))];
     }
     const passed = result('pass', [name], `k3s ${version} can be installed.`);
     if (staleArchives.length === 0)
@@ -45102,7 +45395,7 @@ function explainFailingServers(facts, { quorum, datastore }, evidence, blockers)
     if (running.length === 0)
         return blockers;
     const although = quorum ? ', although etcd has a leader' : '';
-    const hints = quorum ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(running) + (0,sqlite_backup/* suggestDamagedSqlite */.Ut)(running);
+    const hints = quorum ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(facts, running) + (0,sqlite_backup/* suggestDamagedSqlite */.Ut)(running);
     const message = `The Kubernetes API is not ready${although}. ${hints}Fix the errors in the k3s log:`;
     return [(0,fault/* error */.z3)('api-unavailable', (0,lists/* namesOf */.eZ)(running), message, ...running.map(host_commands/* readLog */.x6))];
 }
@@ -46446,10 +46739,12 @@ function describeRefused(report, { request }, plan) {
         return `The ${request.mode} stopped after ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(done, 'step')}.`;
     return `No node was changed. ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_2__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
 }
-function describeNothingToDo({ request }, { cluster }) {
+function describeNothingToDo({ request }, { cluster, notes }) {
     if (request.abandons)
         return `Nothing to do: ${cluster.name} has no unfinished maintenance.`;
-    return `Nothing to do: ${request.host ?? 'every node'} runs the declared k3s version.`;
+    const skipped = notes.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : []));
+    const all = skipped.length === 0 ? 'every node' : `every node except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(skipped)}`;
+    return `Nothing to do: ${request.host ?? all} runs the declared k3s version.`;
 }
 function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
     const purpose = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_1__/* .describePurpose */ .S)(plan);
@@ -48188,7 +48483,7 @@ function describeKnownDisruption(plan, nothing) {
     const sentences = [];
     if (drained.length > 0)
         sentences.push(describeDrains(plan));
-    sentences.push(...describeRepetitions(plan));
+    sentences.push(...describeKeptPods(plan), ...describeRepetitions(plan));
     const undrained = restarted.filter((host) => !drained.includes(host));
     if (undrained.length > 0)
         sentences.push(`k3s restarts on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(undrained)} without a drain.`);
@@ -48213,6 +48508,15 @@ function describeStarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent', 'add-server');
     const hosts = plan.impact.started.filter((host) => !added.includes(host));
     return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}, and starts again.`;
+}
+function describeKeptPods({ steps }) {
+    const drains = steps.filter((step) => step.action === 'drain');
+    const keeping = drains.filter(({ keepsBlocked }) => keepsBlocked);
+    if (keeping.length === 0)
+        return [];
+    const where = keeping.length === drains.length ? '' : ` on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
+    const tied = keeping.some(({ keepsTied }) => keepsTied) ? ', or if it fits no other node' : '';
+    return [`A pod${where} stays and keeps running if its disruption budget refuses for two minutes${tied}.`];
 }
 function describeRepetitions(plan) {
     const promoted = plan.purpose
@@ -49124,8 +49428,8 @@ function nameChangesDespiteRefusals(report) {
         return [];
     return [`${(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report) ? 'Partly done: changed' : 'Would still change'} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)}.`];
 }
-function isStoppedByRefusal({ refusals, parts }) {
-    return refusals.some(({ defers }) => !defers || parts !== undefined);
+function isStoppedByRefusal({ refusals }) {
+    return refusals.some(({ defers }) => !defers);
 }
 function describeChangesDespiteRefusals(report, plan) {
     if (!isStoppedByRefusal(plan) || (0,_unfinished_run_js__WEBPACK_IMPORTED_MODULE_7__/* .isUnfinished */ .ui)(report) || listChangedHosts(report, plan).length === 0)
@@ -51757,6 +52061,9 @@ function isFaultForDriftCheck({ state }, host) {
     return (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(state.intent) && host.answersSsh && !(0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .wasServer */ .tk)(host);
 }
 function mayFinishChangeLater(facts, host) {
+    if (facts.state.intent.maintenance !== undefined &&
+        (host.did('uncordon', 'restart-service') || host.did('await-workloads')))
+        return true;
     if (host.node === null || host.wasStarted)
         return false;
     if (isAddedAgent(host))
@@ -53240,6 +53547,10 @@ class Placement {
     lacksVolumeOf(pod) {
         return (this.nodes.length > 0 && this.nodes.map(this.#obstacleFinder(pod)).every((obstacle) => obstacle === NO_VOLUME));
     }
+    mayAttachVolume(pod) {
+        const directories = this.#volumesOf(pod).filter(({ path }) => path !== '');
+        return pod.claims.length + pod.ephemeralClaims.length > directories.length;
+    }
     explain(pod) {
         if (this.nodes.length === 0)
             return 'no other node remains';
@@ -53256,8 +53567,11 @@ class Placement {
         return causes.join('; ');
     }
     #obstacleFinder(pod) {
-        const volumes = this.#volumes.filter(({ claim }) => claim?.namespace === pod.namespace && pod.claims.includes(claim.name));
+        const volumes = this.#volumesOf(pod);
         return (node) => whyNotPlaceable(pod, node, this.#residents.get(node.name), volumes);
+    }
+    #volumesOf({ namespace, claims }) {
+        return this.#volumes.filter(({ claim }) => claim?.namespace === namespace && claims.includes(claim.name));
     }
 }
 
@@ -53452,7 +53766,7 @@ function stateBeforeRestart(facts, host) {
         guarded: hasActiveGuards(host),
         ...nodeBeforeRestart(host),
     };
-    const newAttempt = { instance, deadline: null, failed: false, isLate: false };
+    const newAttempt = { instance, deadline: null, failed: false, isLate: false, awaitsWorkloads: undefined };
     const earlier = currentMaintenance(facts)?.active;
     if (earlier?.host !== host.name)
         return { ...found, ...newAttempt };
@@ -53704,7 +54018,8 @@ function recordState(facts, hasBlocker) {
 }
 function recordNode(facts, host, hasBlocker) {
     const marks = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) => applies ? mark : []);
-    return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, marks };
+    const installed = host.current?.installedRelease;
+    return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, installed, marks };
 }
 function testMarks(facts, host, hasBlocker) {
     const { name } = host;
@@ -53717,6 +54032,7 @@ function testMarks(facts, host, hasBlocker) {
         named: maintenance?.host === name,
         pending: maintenance?.pending.includes(name),
         active: maintenance?.active?.host === name,
+        'awaits-workloads': (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host,
         finished: maintenance?.finished.includes(name),
         cordoned: host.isCordonedByUs,
         'taken-out': host.isTakenOut,
@@ -53890,15 +54206,18 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   Pj: () => (/* binding */ isDown),
+/* harmony export */   SL: () => (/* binding */ findNodeAwaitingWorkloads),
 /* harmony export */   UU: () => (/* binding */ listHaltedHosts),
 /* harmony export */   VR: () => (/* binding */ findUnstartedRelease),
 /* harmony export */   au: () => (/* binding */ hasUpgradeFailed),
 /* harmony export */   eW: () => (/* binding */ formatHalted),
+/* harmony export */   gT: () => (/* binding */ exitsOnOtherRelease),
 /* harmony export */   hu: () => (/* binding */ runsVersion),
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
 /* harmony export */   tH: () => (/* binding */ listReleases),
 /* harmony export */   xx: () => (/* binding */ isHalted),
+/* harmony export */   zg: () => (/* binding */ findOnlyServer),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
 /* harmony export */ });
 /* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
@@ -53931,6 +54250,13 @@ function runsOlderVersion(host) {
 }
 function runsNewerVersion(host) {
     return !host.entry.leaving && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(host.declaredVersion, host.nodeVersion);
+}
+function findOnlyServer(facts) {
+    const [server, ...others] = facts.state.desired.cluster.hosts.filter(({ role }) => role === 'server');
+    return others.length === 0 ? facts.host(server?.name ?? '') : undefined;
+}
+function exitsOnOtherRelease({ current }, release) {
+    return (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(current?.installedRelease ?? release, release);
 }
 function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }) {
     const installed = current?.installedRelease ?? '';
@@ -53983,7 +54309,8 @@ function findUnstartedRelease(facts, host) {
         return null;
     if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
         return null;
-    return listTriedReleases(facts, host).findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(each, host.nodeVersion)) ?? null;
+    const installed = listTriedReleases(facts, host).filter((each) => !exitsOnOtherRelease(host, each));
+    return installed.findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(each, host.nodeVersion)) ?? null;
 }
 function isDown({ state }, host) {
     if (host.current === null || host.unknownState !== null)
@@ -54010,6 +54337,10 @@ const findFailedNode = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */
         .filter((host) => host.current !== null && !host.isTakenOut && !(0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host))
         .find((host) => !host.isInService || !isAmong(host.nodeVersion, record.target));
 });
+function findNodeAwaitingWorkloads(facts) {
+    const host = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
+    return host && (host.isInService || (0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host)) ? host : undefined;
+}
 
 
 /***/ }),

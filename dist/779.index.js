@@ -191,6 +191,7 @@ function isOnWeb() {
 /* harmony export */   TM: () => (/* binding */ OPTION_NAMES),
 /* harmony export */   TN: () => (/* binding */ optionValue),
 /* harmony export */   WN: () => (/* binding */ setIgnoredChecks),
+/* harmony export */   Zp: () => (/* binding */ markAsUpgrading),
 /* harmony export */   b7: () => (/* binding */ optionNamed),
 /* harmony export */   bz: () => (/* binding */ formatIgnoreOption),
 /* harmony export */   fN: () => (/* binding */ optionToChange),
@@ -262,20 +263,28 @@ const FLAGS = {
 let frontEnd = 'action';
 let givenOptions;
 let ignoredChecks = [];
+let isUpgradeOfApply = false;
 function setFrontEnd(name, optionsFor) {
     frontEnd = name;
     givenOptions = optionsFor;
     ignoredChecks = [];
+    isUpgradeOfApply = false;
     (0,_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .setWorkflow */ .yX)(null);
 }
 function setIgnoredChecks(codes) {
     ignoredChecks = codes;
 }
+function markAsUpgrading() {
+    isUpgradeOfApply = true;
+    const workflow = (0,_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .currentWorkflow */ .Tw)();
+    (0,_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .setWorkflow */ .yX)(workflow && { ...workflow, run: { mode: 'upgrade', host: '' } });
+}
 function withIgnoredChecks(...codes) {
     return [...new Set([...ignoredChecks, ...codes])];
 }
 function formatIgnoreOption(...codes) {
-    return optionValue('ignore-preflight', withIgnoredChecks(...codes).join());
+    const option = optionValue('ignore-preflight', withIgnoredChecks(...codes).join());
+    return isUpgradeOfApply && frontEnd === 'cli' ? `${option} (with ${commandFor('upgrade')})` : option;
 }
 function withGivenOptions(command) {
     const [program, name = ''] = command.split(' ');

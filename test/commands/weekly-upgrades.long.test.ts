@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { JobOptions } from '../docs/on-github.js';
+import { minis } from '../docs/samples/operator.js';
 import { propertyRuns } from '../helpers/property-runs.js';
-import { powerOff, reconnect } from '../model/events.js';
+import { exitsOnce, powerOff, reconnect } from '../model/events.js';
 import type { State } from '../model/fleet.js';
 import { Pods } from '../model/pods.js';
 import { isGreen, textOf, upgradingOwner } from './upgrading-owner.js';
@@ -22,16 +23,20 @@ const weeks = fc.record({
   /** The numbers of the steps before which the lid closes or opens. An upgrade of five nodes has about 30. */
   lid: fc.array(fc.nat(32), { maxLength: 2 }),
   hasSlowPull: rarely,
+  /** The hosts on which k3s exits once at its next start. */
+  exits: fc.subarray(minis(1, 2, 3, 4, 5), { maxLength: 2 }),
 });
 
 const moveLid = (state: State): State => (state.machines[LAPTOP].at === 'up' ? powerOff : reconnect)(state, LAPTOP);
 
-function happenings({ lid }): JobOptions {
+function happenings({ lid, exits }): JobOptions {
   let count = 0;
   return {
     beforeStep(state, { action, host }) {
+      const movesLid = lid.includes(count++);
+      if (action === 'restart-service' && exits.includes(host)) return exitsOnce(state, host);
       const isOwnRestart = host === LAPTOP && ['restart-service', 'await-ready'].includes(action);
-      return lid.includes(count++) && !isOwnRestart ? moveLid(state) : state;
+      return movesLid && !isOwnRestart ? moveLid(state) : state;
     },
   };
 }

@@ -3,7 +3,7 @@
 # The caller defines `stop_k3s`, `is_stopped`, and `datastore`, which runs an operation of sqlite-copy.sh. EARLIER is
 # `keep` or `prune`, for the earlier backups.
 
-# When the connection ends, this script's process group gets SIGTERM, and SIGKILL a second later. The start therefore
+# When the script is ended early, its process group gets SIGTERM, and SIGKILL a second later. The start therefore
 # needs a group of its own. macOS has no setsid.
 resume() {
   setsid=$(command -v setsid) || set -m

@@ -1,15 +1,7 @@
 #!/bin/sh
 # Passes the lines of descriptor 5 to the function `serve`. If that function read them itself, it would not notice a
-# disconnect while one of its commands hangs. The whole process group ends when either side does, or after `lifetime`
-# seconds, which covers a disconnect that the host does not detect.
-end_group() {
-  # A child process can ignore SIGTERM, so this one must finish.
-  trap '' TERM
-  kill -TERM "-$$" || exit
-  sleep 1
-  kill -KILL "-$$"
-}
-{ sleep "${lifetime:?}" && end_group; } >/dev/null 2>&1 5<&- &
+# disconnect while one of its commands hangs. The whole process group ends when either side does. Needs lifetime.sh,
+# which covers a disconnect that the host does not detect.
 {
   while IFS= read -r line; do printf '%s\n' "$line"; done
   end_group

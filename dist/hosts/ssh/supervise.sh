@@ -1,16 +1,16 @@
 #!/bin/sh
-# Usage: supervise.sh HOME SECONDS once|session 4<SCRIPT
-# Runs the script, and ends it with its child processes after SECONDS or when standard input closes. The script of a
-# session gets standard input as descriptor 5, and does that itself.
+# Usage: supervise.sh HOME SECONDS watched|unwatched 4<SCRIPT
+# Runs the script, and ends it with its child processes after SECONDS or when standard input closes. An unwatched script
+# gets standard input as descriptor 5, and ends itself.
 exec 3<&0
-[ "$3" = once ] || exec 5<&0
+[ "$3" = watched ] || exec 5<&0
 # The script needs a process group of its own. macOS has no setsid, but its sh has job control without a terminal.
 setsid=$(command -v setsid) || set -m 2>/dev/null
 ${setsid:+"$setsid"} sh -s "$1" <&4 3<&- 4<&- &
 script=$!
 set +m
 exec 4<&- >/dev/null 2>&1
-if [ "$3" = session ]; then
+if [ "$3" = unwatched ]; then
   wait "$script"
   exit
 fi

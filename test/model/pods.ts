@@ -6,7 +6,7 @@ import type { JobOptions } from '../docs/on-github.js';
 import { minis } from '../docs/samples/operator.js';
 import type { Stored } from '../helpers/kubectl.js';
 import type { Simulation } from './clients.js';
-import type { State } from './fleet.js';
+import { type State, withNode } from './fleet.js';
 
 // Gives the simulated hosts pods. Drains, the wait for workloads and their preflight checks then run their production
 // code against an in-memory API, in which small controllers stand for Kubernetes and for operators.
@@ -209,12 +209,15 @@ export class Pods extends FakeCluster {
         observeWorkloads: real.observeWorkloads,
         recordBaseline: real.recordBaseline,
         executeStep: async (...call) => {
-          const { action } = call[1];
+          const { action, host } = call[1];
           this.#follow(simulation.state);
           this.pass(action === 'await-ready' ? 30 : 0);
           const result = ['drain', 'uncordon', 'await-workloads'].includes(action) && (await real.executeStep(...call));
-          if (result && !result.ok) return result;
-          return { ...result, ...(await model.executeStep(...call)) };
+          const outcome = result && !result.ok ? result : { ...result, ...(await model.executeStep(...call)) };
+          // The run observes the model's Nodes, which have to show the baseline that the real step has left.
+          const hasBaseline = 'fleet-role/ready-before' in (this.get('nodes', host).metadata.annotations ?? {});
+          simulation.state = withNode(simulation.state, host, { hasBaseline });
+          return outcome;
         },
       };
     });

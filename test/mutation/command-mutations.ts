@@ -604,6 +604,39 @@ const SECOND_CLUSTERS: readonly Mutation[] = [
   },
 ];
 
+const podsTest = (name: string) => ({ file: 'test/commands/upgrade-with-pods.long.test.ts', name });
+
+const PODS_IN_UPGRADES: readonly Mutation[] = [
+  {
+    name: 'drain: a pod that fits no other node is evicted beside a blocked one',
+    file: 'src/cluster/drain/eviction-order.ts',
+    from: 'if (!otherNodes.admits(pod)) return LAST;',
+    to: '',
+    test: { file: 'test/cluster/drain/drain-node.test.ts', name: 'spares a pod that fits no other node' },
+  },
+  {
+    name: 'drain: a blocked pod stays although it would not outlive the restart',
+    file: 'src/cluster/drain/eviction.ts',
+    from: 'this.#mode.keepsBlocked &&',
+    to: '',
+    test: podsTest('a patch upgrade on Macs fails'),
+  },
+  {
+    name: 'upgrade: pods stay through a minor release',
+    file: 'src/plan/restart/node-restart.ts',
+    from: 'minorReleaseOf(action.version) === minorReleaseOf(host.nodeVersion)',
+    to: 'true',
+    test: podsTest('a minor upgrade under systemd fails'),
+  },
+  {
+    name: 'upgrade: an apply discards the baseline of workloads that the release has broken',
+    file: 'src/plan/restart/node-restart.ts',
+    from: 'if (findNodeAwaitingWorkloads(facts) === host) return false;',
+    to: '',
+    test: podsTest('no merge takes the release'),
+  },
+];
+
 /** Each breaks a safety rule of a command. */
 export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...RECOVERY,
@@ -617,4 +650,5 @@ export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...BACKUPS_AND_UPGRADES,
   ...SETUP_AND_REVIEW,
   ...SECOND_CLUSTERS,
+  ...PODS_IN_UPGRADES,
 ];

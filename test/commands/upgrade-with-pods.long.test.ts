@@ -42,6 +42,7 @@ describe('beside a database that cannot be evicted', SLOW, () => {
     const restart = await owner.on.manual({ mode: 'restart', host: 'mini3' }, pods.options);
     expectGreen(restart);
     expect(textOf(restart)).toContain('restarted: apps/pg-1 (blocked by PodDisruptionBudget apps/pg-primary).');
+    expect(textOf(restart)).not.toContain('claim apps/pg-1');
     expect(appsOf(pods.evicted)).toEqual(['web', 'photos']);
     expect(pods.downtime.photos).toBeLessThan(60);
     expect(pods.seconds).toBeGreaterThan(120);
@@ -56,9 +57,11 @@ describe('beside a database that cannot be evicted', SLOW, () => {
     const { plan, apply } = await owner.merge(owner.declare(version), pods.options);
     expect(textOf(plan)).not.toContain('keeps running');
     expect([isGreen(apply), appsOf(pods.evicted), pods.downtime.photos]).toEqual([false, ['web'], undefined]);
-    expect(textOf(apply)).toContain('That budget belongs to Cluster apps/pg');
+    expect(textOf(apply)).toContain('The budget apps/pg-primary belongs to Cluster apps/pg');
     expect(textOf(apply)).toMatch(/set drain: none under with: in the workflow file.*\(mode: upgrade\)/s);
-    expectGreen(await owner.on.manual({ mode: 'upgrade' }, { ...pods.options, inputs: { drain: 'none' } }));
+    expectGreen(
+      await owner.on.manual({ mode: macs ? 'upgrade' : 'apply' }, { ...pods.options, inputs: { drain: 'none' } }),
+    );
     expect(owner.running()).toEqual(all(version));
   });
 
@@ -118,6 +121,7 @@ describe('after the wait for workloads has timed out', SLOW, () => {
   test('the next merge continues once they have recovered, as its check says', async () => {
     const { owner, pods, apply: first } = await stalled(900);
     expect(textOf(first)).toContain('Once the workloads are ready, the next apply continues.');
+    expect(textOf(await owner.on.nightly(pods.options))).toContain('the next apply continues');
     pods.pass(3600);
     const { plan, apply } = await owner.merge(owner.unrelated, pods.options);
     expectGreen(plan);

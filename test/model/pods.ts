@@ -15,7 +15,7 @@ const { createClusterApi } = clusterModule;
 const NODES = minis(1, 2, 3, 4, 5);
 const HOSTNAME = 'kubernetes.io/hostname';
 
-type Driver = 'local-path' | 'driver.longhorn.io' | 'topolvm.io';
+type Driver = 'local-path' | 'driver.longhorn.io';
 
 export class Pods extends FakeCluster {
   /** Simulated time, over all runs. */

@@ -4,7 +4,7 @@
 // For example, n3 runs a web server, a database whose budget allows no eviction, and a photo library with a local
 // volume. The web server moves, the database is refused, and the photo library keeps running.
 
-import { findBudgets, type Placement } from '../../state/pods/scheduling.js';
+import { findBudgets, isBlocked, type Placement } from '../../state/pods/scheduling.js';
 import type { DisruptionBudget, Pod } from '../../state/pods/workloads.js';
 
 /** Those of the node's remaining `pods` whose turn it is. Pods with a budget are first, so that a refusal shows early. */
@@ -13,7 +13,7 @@ export function selectDue(
   budgets: readonly DisruptionBudget[],
   otherNodes: Placement,
 ): readonly Pod[] {
-  const turn = (pod: Pod): number => turnOf(pod, findBudgets(pod, budgets), otherNodes);
+  const turn = (pod: Pod): number => turnOf(pod, budgets, otherNodes);
   const earliest = (among: readonly Pod[]): readonly Pod[] => {
     const first = Math.min(...among.map(turn));
     return among.filter((pod) => turn(pod) === first);
@@ -30,9 +30,9 @@ const [FIRST, SECOND, LAST] = [0, 1, 2];
 
 function turnOf(pod: Pod, budgets: readonly DisruptionBudget[], otherNodes: Placement): number {
   // A pod that its budgets block is tried at once, so that the refusal precedes every eviction that does harm.
-  if (budgets.length > 1 || budgets[0]?.disruptionsAllowed === 0) return FIRST;
+  if (isBlocked(pod, budgets)) return FIRST;
   // This eviction may use up the budget, and so block another pod of the node.
-  if (budgets.length > 0) return otherNodes.admits(pod) ? FIRST : SECOND;
+  if (findBudgets(pod, budgets).length > 0) return otherNodes.admits(pod) ? FIRST : SECOND;
   if (!otherNodes.admits(pod)) return LAST;
   // Evicting a bare pod or a Job's pod cannot be undone. One with a volume does not wait, because a storage operator
   // may release its own budget only once the volume is detached.

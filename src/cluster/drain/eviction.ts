@@ -146,11 +146,11 @@ export class Eviction {
 const isBudgetError = (why: string): boolean => /disruption ?budget/i.test(why);
 
 function adviseOnBudgets(pod: Pod, [budget, ...others]: readonly DisruptionBudget[]): string {
-  if (others.length > 0) return 'Make only one budget select the pod.';
+  if (budget === undefined || others.length > 0) return 'Make only one budget select the pod.';
   // Longhorn sets no owner on its budgets, each of which protects one of its own workloads.
-  const owner = budget?.owner ?? (isLonghornPod(pod) ? pod.controller : null);
+  const owner = budget.owner ?? (isLonghornPod(pod) ? pod.controller : null);
   if (owner === null) return 'Add a replica or relax the budget.';
-  return `That budget belongs to ${owner.kind} ${keyOf({ ...pod, name: owner.name })}, whose operator would undo an edit, so add a replica or turn the budget off in that operator's settings.`;
+  return `The budget ${keyOf(budget)} belongs to ${owner.kind} ${keyOf({ ...pod, name: owner.name })}, whose operator would undo an edit, so add a replica or turn the budget off in that operator's settings.`;
 }
 
 function explainTermination(pod: Pod, isNodeReady: boolean, now: number): EvictionDelay {

@@ -32,8 +32,8 @@ export function checkBudgets(disruption: Disruption): readonly NodeResult[] {
   const { pods, budgets } = disruption.workloads;
   if (pods.kind === 'unknown') return reportUnread('pods', pods, { isRequired: false });
   if (budgets.kind === 'unknown') return reportUnread('PodDisruptionBudgets', budgets, { isRequired: false });
+  if (disruption.keepsBlocked) return reportKeptPods(disruption);
   const blocked = findBlockedPods(disruption, budgets.value);
-  if (disruption.keepsBlocked) return reportKeptPods(disruption, blocked);
   return [
     ...reportPermanentBlocks(disruption, blocked),
     ...reportDeadReplicas(disruption, blocked),
@@ -65,15 +65,9 @@ function findBlockedPods(disruption: Disruption, budgets: readonly DisruptionBud
   return blocked;
 }
 
-function reportKeptPods({ node, keptTiedPods }: Disruption, blocked: BlockedPods): readonly NodeResult[] {
-  const kept = [
-    ...blocked.permanently.map(({ pod, cause }) => `${pod} (${cause})`),
-    ...blocked.byDeadReplicas.keys(),
-    ...blocked.forNow,
-    ...keptTiedPods.map((pod) => `${keyOf(pod)} (fits no other node)`),
-  ];
-  const evidence = `Unless they can leave by then, these pods keep running on ${node}: ${listObjects(kept)}.`;
-  return kept.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
+function reportKeptPods({ node, keptPods }: Disruption): readonly NodeResult[] {
+  const evidence = `Unless they can leave by then, these pods keep running on ${node}: ${listObjects(keptPods.map(keyOf))}.`;
+  return keptPods.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
 }
 
 function reportPermanentBlocks({ node, isRemoved }: Disruption, { permanently }: BlockedPods): readonly NodeResult[] {
@@ -85,7 +79,7 @@ function reportPermanentBlocks({ node, isRemoved }: Disruption, { permanently }:
     `PodDisruptionBudgets can never allow the eviction of these pods from ${node}`,
     byCause.map(([cause, group]) => `${listObjects(group.map(({ pod }) => pod))} (${cause})`),
     'Relax the budget until all these pods can be down at once. If the budget sets minAvailable, you can add ' +
-      `replicas on other nodes instead. Or set ${optionValue('drain', 'none')}, which ${effectOfNoDrain}.`,
+      `replicas on other nodes instead. Or set ${optionValue('drain', 'none')} for one run, which ${effectOfNoDrain}.`,
   ).map((failure) => ({ ...failure, namesOverride: true }));
 }
 

@@ -1,7 +1,7 @@
 import { valueOr } from '../../state/observed/known.js';
 import { isReleased, readyDnsPods } from '../../state/pods/dns.js';
 import { applyChanges, type NodeChange } from '../../state/pods/node-changes.js';
-import { Placement } from '../../state/pods/scheduling.js';
+import { isBlocked, Placement } from '../../state/pods/scheduling.js';
 import {
   type DisruptedNode,
   isEvictable,
@@ -27,8 +27,8 @@ export interface Disruption extends DisruptedNode {
   readonly otherNodes: Placement;
   /** The cluster's ready DNS pods, if all are on this node and stay there. Otherwise empty. */
   readonly keptDnsPods: readonly Pod[];
-  /** The pods that the drain leaves in place because no other node admits them. */
-  readonly keptTiedPods: readonly Pod[];
+  /** The tied and the blocked pods that the drain leaves in place. */
+  readonly keptPods: readonly Pod[];
 }
 
 export function buildDisruptions(
@@ -40,6 +40,7 @@ export function buildDisruptions(
   const isRunner = (pod: Pod): boolean => selectedRunners.has(keyOf(pod)) || isWorkflowPod(pod);
   const clusterPods = valueOr(workloads.pods, []).filter((pod) => !isFinished(pod));
   const nodes = valueOr(workloads.nodes, []);
+  const budgets = valueOr(workloads.budgets, []);
   const dnsPods = readyDnsPods(clusterPods, nodes);
   const removedNodes = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
 
@@ -55,9 +56,11 @@ export function buildDisruptions(
     // A drain lets runner pods and k3s's Helm jobs finish instead of evicting them.
     const isLeftToFinish = (pod: Pod): boolean => isRunner(pod) || (target.isDrained && isRunningHelm(pod));
     const affected = ownPods.filter((pod) => !isLeftToFinish(pod) && !isReleased(pod) && !keptDnsPods.includes(pod));
-    const keptTiedPods = affected.filter((pod) => target.keepsTied && !otherNodes.admits(pod));
-    const evictedPods = affected.filter((pod) => !keptTiedPods.includes(pod));
-    const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptTiedPods };
+    const keptPods = affected.filter(
+      (pod) => (target.keepsTied && !otherNodes.admits(pod)) || (target.keepsBlocked && isBlocked(pod, budgets)),
+    );
+    const evictedPods = affected.filter((pod) => !keptPods.includes(pod));
+    const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptPods };
     return { ...target, ...pods, workloads, removedNodes, otherNodes };
   });
 }

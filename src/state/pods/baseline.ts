@@ -1,10 +1,11 @@
-import { asReadyAndUncordoned, whyNotPlaceable } from './scheduling.js';
+import { asReadyAndUncordoned, Placement, whyNotPlaceable } from './scheduling.js';
 import {
   type Controller,
   describeUnready,
   hasRunnerOwner,
   isActivePod,
   isEvictable,
+  isFinished,
   isWorkflowPod,
   keyOf,
   type NamespacedName,
@@ -66,9 +67,13 @@ export interface PodSnapshot {
 }
 
 /** The pods that count for the baseline of `node`, by workload. A Deployment has those of all its ReplicaSets. */
-function groupPodsByWorkload({ pods, replicaSets }: PodSnapshot, node: string): ReadonlyMap<string, readonly Pod[]> {
+function groupPodsByWorkload(
+  { pods, replicaSets, nodes }: PodSnapshot,
+  node: string,
+): ReadonlyMap<string, readonly Pod[]> {
   const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${keyOf(set)}`, set]));
-  return Map.groupBy(pods.filter(isActivePod), (pod) => {
+  const counted = pods.filter((pod) => isActivePod(pod) || (!pod.ready && isStranded(pod, nodes, node)));
+  return Map.groupBy(counted, (pod) => {
     if (pod.controller === null) return NO_WORKLOAD;
     const own = workloadKey(pod.namespace, pod.controller);
     if (!isEvictable(pod)) return pod.node === node ? own : own + ELSEWHERE;
@@ -78,6 +83,12 @@ function groupPodsByWorkload({ pods, replicaSets }: PodSnapshot, node: string): 
     if (set?.replicas === 0) return NO_WORKLOAD;
     return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
   });
+}
+
+/** The pod is on another node, which has gone to sleep. Kubernetes replaces only a ReplicaSet's pods there. */
+function isStranded(pod: Pod, nodes: readonly SchedulingNode[], node: string): boolean {
+  const isAsleep = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
+  return isAsleep && !isFinished(pod) && pod.controller?.kind !== 'ReplicaSet';
 }
 
 const countReady = (pods: readonly Pod[] = []): number => pods.filter(({ ready }) => ready).length;
@@ -218,15 +229,16 @@ function countWantedPods(
 }
 
 /** Whether the run need not wait for this unready pod. */
-function isExcused(pod: Pod, { node, nodes, skipsPodsNotAdmitted, skipsRejected }: WorkloadWait): boolean {
-  // Another node may have gone to sleep. Kubernetes replaces only a ReplicaSet's pods there, after some minutes.
-  const isOnSleepingNode = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
-  if (isOnSleepingNode) return pod.controller?.kind !== 'ReplicaSet';
-  if (!isEvictable(pod)) return false;
+function isExcused(pod: Pod, { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected }: WorkloadWait): boolean {
+  if (isStranded(pod, nodes, node)) return true;
+  const isRejected = isEvictable(pod) && pod.node === '' && pod.schedulingError !== '';
+  if (!isRejected) return false;
+  if (skipsRejected) return true;
+  // The replacement of a pod on a sleeping node may fit only that node, as with one replica for each node.
+  const isAsleep = ({ name, ready }: SchedulingNode): boolean => name !== node && !ready;
+  const fits = (among: readonly SchedulingNode[]): boolean =>
+    new Placement(among.map(asReadyAndUncordoned), pods.filter(isActivePod), []).admits(pod);
+  if (fits(nodes.filter(isAsleep)) && !fits(nodes.filter((each) => !isAsleep(each)))) return true;
   const own = nodes.find(({ name }) => name === node);
-  const isRejected = pod.node === '' && pod.schedulingError !== '';
-  if (isRejected && skipsRejected) return true;
-  return (
-    skipsPodsNotAdmitted && isRejected && own !== undefined && whyNotPlaceable(pod, asReadyAndUncordoned(own)) !== null
-  );
+  return skipsPodsNotAdmitted && own !== undefined && whyNotPlaceable(pod, asReadyAndUncordoned(own)) !== null;
 }

@@ -67,6 +67,12 @@ export function findBudgets(pod: Pod, budgets: readonly DisruptionBudget[]): rea
   return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
 }
 
+/** Whether the budgets refuse the pod's eviction now. The Eviction API refuses any pod that has several. */
+export function isBlocked(pod: Pod, budgets: readonly DisruptionBudget[]): boolean {
+  const own = findBudgets(pod, budgets);
+  return own.length > 1 || own[0]?.disruptionsAllowed === 0;
+}
+
 /** The node once it is Ready and uncordoned, and Kubernetes has removed the taints for such conditions. */
 export function asReadyAndUncordoned(node: SchedulingNode): SchedulingNode {
   const taints = node.taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/'));

@@ -172,3 +172,9 @@ export function findNodeAwaitingWorkloads(facts: Facts): HostFacts | undefined {
   const host = currentMaintenance(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
   return host && (host.isInService || isDeferred(facts, host)) ? host : undefined;
 }
+
+/** Whether the next apply takes up an upgrade that has stopped at such a node. */
+export function continuesOnApply(facts: Facts): boolean {
+  const { host, usesCommand } = currentMaintenance(facts) ?? {};
+  return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
+}

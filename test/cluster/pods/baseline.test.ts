@@ -251,6 +251,46 @@ it.each([
   expect(await wait()).toEqual(result);
 });
 
+describe('minutes after another node has gone to sleep', () => {
+  const term = { topologyKey: 'host', labelSelector: { matchLabels: { app: 'web' } } };
+  const spread = { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } };
+  async function strand(owner: string): Promise<void> {
+    for (const name of ['mini', 'n1']) cluster.node(name, { labels: { host: name } });
+    cluster.delete('nodes', 'n2');
+    cluster.put(`${owner.toLowerCase()}s.apps`, {
+      metadata: { name: 'web', namespace: 'apps' },
+      spec: { replicas: 2 },
+    });
+    ready('web-1', 'mini', { owner, spec: spread });
+    ready('web-2', 'n1', { owner, spec: { ...spread, nodeName: 'n1' } });
+    await drain();
+    cluster.node('mini', { labels: { host: 'mini' }, annotations: cluster.get('nodes', 'mini').metadata.annotations });
+    cluster.put('nodes', { metadata: { name: 'n1', labels: { host: 'n1' } } });
+    ready('web-2', 'n1', {
+      owner,
+      spec: { ...spread, nodeName: 'n1' },
+      status: {},
+      metadata: { deletionTimestamp: 'now' },
+    });
+  }
+  const pending = (name: string) =>
+    putPod(cluster, name, { spec: { ...spread, nodeName: undefined }, status: UNSCHEDULABLE });
+
+  it("a StatefulSet's pod that is terminating there is not awaited", async () => {
+    await strand('StatefulSet');
+    ready('web-1', 'mini', { owner: 'StatefulSet' });
+    expect(await wait()).toEqual(OK);
+  });
+
+  it('nor is a replacement that fits only there, but the pod of the restarted node is', async () => {
+    await strand('ReplicaSet');
+    for (const name of ['web-3', 'web-4']) pending(name);
+    expect(await wait()).toEqual(timedOut('ReplicaSet apps/web (0 of 2 pods ready'));
+    ready('web-3', 'mini', { spec: spread });
+    expect(await wait()).toEqual(OK);
+  });
+});
+
 it.each([
   [2, timedOut('DaemonSet apps/vip (0 of 1 pods ready)')],
   [1, OK],

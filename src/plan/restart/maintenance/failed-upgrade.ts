@@ -10,12 +10,11 @@ import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
 import {
-  findNodeAwaitingWorkloads,
+  continuesOnApply,
   isHalted,
   listReleases,
   runsOlderVersion,
   runsVersion,
-  upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
@@ -51,8 +50,7 @@ export function withFailedUpgrade(
   const { host: named, ignorePreflight = [] } = start.state.intent;
   let command: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
   if (ignorePreflight.length > 0) command = { ...command, ignorePreflight };
-  const continuesByItself = named === null && upgradesOnApply(end) && findNodeAwaitingWorkloads(end) === host;
-  const retry = continuesByItself
+  const retry = continuesOnApply(end)
     ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${quoteCommands(command)}.`
     : `To retry, fix that and run ${quoteCommands(command)}.`;
 

@@ -18,6 +18,7 @@ import { listObjects } from '../../../state/pods/workloads.js';
 import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
 import { isDriftCheck } from '../../../state/run-kind.js';
 import {
+  continuesOnApply,
   findFailedNode,
   findUnstartedRelease,
   formatTarget,
@@ -106,9 +107,10 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
   const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
   if (request !== undefined) sentences.push(describeDifference(record, request));
   const stoppedAt = findFailedNode(facts) ?? facts.host(record.active?.host ?? '');
-  const condition = stoppedAt?.keepsExiting
-    ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`
-    : 'If its run has ended';
+  let condition = 'If its run has ended';
+  if (stoppedAt?.keepsExiting) condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
+  else if (continuesOnApply(facts))
+    condition = 'Once its workloads are ready, the next apply continues. If you cannot wait';
   let options = '';
   if (record.usesCommand) options = ` and ${ownOptions(record)}`;
   else if (request?.usesCommand && record.target === null) options = ` without ${bareOption('command')}`;

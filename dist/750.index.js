@@ -1150,9 +1150,10 @@ function workloadKey(namespace, { apiVersion = '', kind, name }) {
     const [group = ''] = apiVersion.split('/');
     return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
 }
-function groupPodsByWorkload({ pods, replicaSets }, node) {
+function groupPodsByWorkload({ pods, replicaSets, nodes }, node) {
     const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${(0,workloads/* keyOf */.TN)(set)}`, set]));
-    return Map.groupBy(pods.filter(workloads/* isActivePod */.OV), (pod) => {
+    const counted = pods.filter((pod) => (0,workloads/* isActivePod */.OV)(pod) || (!pod.ready && isStranded(pod, nodes, node)));
+    return Map.groupBy(counted, (pod) => {
         if (pod.controller === null)
             return NO_WORKLOAD;
         const own = workloadKey(pod.namespace, pod.controller);
@@ -1163,6 +1164,10 @@ function groupPodsByWorkload({ pods, replicaSets }, node) {
             return NO_WORKLOAD;
         return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
     });
+}
+function isStranded(pod, nodes, node) {
+    const isAsleep = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
+    return isAsleep && !(0,workloads/* isFinished */.$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
 }
 const countReady = (pods = []) => pods.filter(({ ready }) => ready).length;
 function computeBaseline(snapshot, { node, startsServer, runners }, earlier) {
@@ -1218,17 +1223,20 @@ function countWantedPods({ kind, namespace, name, before, pods }, demand, snapsh
     const existing = snapshot.pods.filter((pod) => (0,workloads/* isActivePod */.OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
     return pods.length + Math.max(0, demand.daemons - existing.length);
 }
-function isExcused(pod, { node, nodes, skipsPodsNotAdmitted, skipsRejected }) {
-    const isOnSleepingNode = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
-    if (isOnSleepingNode)
-        return pod.controller?.kind !== 'ReplicaSet';
-    if (!(0,workloads/* isEvictable */.ex)(pod))
-        return false;
-    const own = nodes.find(({ name }) => name === node);
-    const isRejected = pod.node === '' && pod.schedulingError !== '';
-    if (isRejected && skipsRejected)
+function isExcused(pod, { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected }) {
+    if (isStranded(pod, nodes, node))
         return true;
-    return (skipsPodsNotAdmitted && isRejected && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null);
+    const isRejected = (0,workloads/* isEvictable */.ex)(pod) && pod.node === '' && pod.schedulingError !== '';
+    if (!isRejected)
+        return false;
+    if (skipsRejected)
+        return true;
+    const isAsleep = ({ name, ready }) => name !== node && !ready;
+    const fits = (among) => new scheduling/* Placement */.W(among.map(scheduling/* asReadyAndUncordoned */.uF), pods.filter(workloads/* isActivePod */.OV), []).admits(pod);
+    if (fits(nodes.filter(isAsleep)) && !fits(nodes.filter((each) => !isAsleep(each))))
+        return true;
+    const own = nodes.find(({ name }) => name === node);
+    return skipsPodsNotAdmitted && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null;
 }
 
 ;// CONCATENATED MODULE: ./lib/cluster/pods/desired-replicas.js
@@ -1424,7 +1432,7 @@ async function admitPods(servers, node, pods) {
 ;// CONCATENATED MODULE: ./lib/cluster/drain/eviction-order.js
 
 function selectDue(pods, budgets, otherNodes) {
-    const turn = (pod) => turnOf(pod, (0,scheduling/* findBudgets */.o$)(pod, budgets), otherNodes);
+    const turn = (pod) => turnOf(pod, budgets, otherNodes);
     const earliest = (among) => {
         const first = Math.min(...among.map(turn));
         return among.filter((pod) => turn(pod) === first);
@@ -1435,9 +1443,9 @@ function selectDue(pods, budgets, otherNodes) {
 }
 const [FIRST, SECOND, LAST] = [0, 1, 2];
 function turnOf(pod, budgets, otherNodes) {
-    if (budgets.length > 1 || budgets[0]?.disruptionsAllowed === 0)
+    if ((0,scheduling/* isBlocked */.lT)(pod, budgets))
         return FIRST;
-    if (budgets.length > 0)
+    if ((0,scheduling/* findBudgets */.o$)(pod, budgets).length > 0)
         return otherNodes.admits(pod) ? FIRST : SECOND;
     if (!otherNodes.admits(pod))
         return LAST;
@@ -1550,12 +1558,12 @@ class Eviction {
 }
 const isBudgetError = (why) => /disruption ?budget/i.test(why);
 function adviseOnBudgets(pod, [budget, ...others]) {
-    if (others.length > 0)
+    if (budget === undefined || others.length > 0)
         return 'Make only one budget select the pod.';
-    const owner = budget?.owner ?? (isLonghornPod(pod) ? pod.controller : null);
+    const owner = budget.owner ?? (isLonghornPod(pod) ? pod.controller : null);
     if (owner === null)
         return 'Add a replica or relax the budget.';
-    return `That budget belongs to ${owner.kind} ${(0,workloads/* keyOf */.TN)({ ...pod, name: owner.name })}, whose operator would undo an edit, so add a replica or turn the budget off in that operator's settings.`;
+    return `The budget ${(0,workloads/* keyOf */.TN)(budget)} belongs to ${owner.kind} ${(0,workloads/* keyOf */.TN)({ ...pod, name: owner.name })}, whose operator would undo an edit, so add a replica or turn the budget off in that operator's settings.`;
 }
 function explainTermination(pod, isNodeReady, now) {
     if (!isNodeReady) {
@@ -38880,8 +38888,7 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const continuesByItself = named === null && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .upgradesOnApply */ .$c)(end) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findNodeAwaitingWorkloads */ .SL)(end) === host;
-    const retry = continuesByItself
+    const retry = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .continuesOnApply */ .mq)(end)
         ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`
         : `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
     const { isApiUp } = end.members;
@@ -39592,9 +39599,11 @@ function adviseOnRecord(facts, record, request) {
     if (request !== undefined)
         sentences.push(describeDifference(record, request));
     const stoppedAt = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
-    const condition = stoppedAt?.keepsExiting
-        ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`
-        : 'If its run has ended';
+    let condition = 'If its run has ended';
+    if (stoppedAt?.keepsExiting)
+        condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
+    else if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .continuesOnApply */ .mq)(facts))
+        condition = 'Once its workloads are ready, the next apply continues. If you cannot wait';
     let options = '';
     if (record.usesCommand)
         options = ` and ${ownOptions(record)}`;
@@ -43861,6 +43870,7 @@ function buildDisruptions(workloads, targets, changes) {
     const isRunner = (pod) => selectedRunners.has((0,pods_workloads/* keyOf */.TN)(pod)) || (0,pods_workloads/* isWorkflowPod */.$E)(pod);
     const clusterPods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
     const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
+    const budgets = (0,known/* valueOr */.dd)(workloads.budgets, []);
     const dnsPods = (0,dns/* readyDnsPods */.pt)(clusterPods, nodes);
     const removedNodes = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
     return targets.map((target) => {
@@ -43872,9 +43882,9 @@ function buildDisruptions(workloads, targets, changes) {
         const ownPods = clusterPods.filter((pod) => pod.node === target.node && (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isTerminating */.fy)(pod));
         const isLeftToFinish = (pod) => isRunner(pod) || (target.isDrained && (0,pods_workloads/* isRunningHelm */.WK)(pod));
         const affected = ownPods.filter((pod) => !isLeftToFinish(pod) && !(0,dns/* isReleased */.OZ)(pod) && !keptDnsPods.includes(pod));
-        const keptTiedPods = affected.filter((pod) => target.keepsTied && !otherNodes.admits(pod));
-        const evictedPods = affected.filter((pod) => !keptTiedPods.includes(pod));
-        const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptTiedPods };
+        const keptPods = affected.filter((pod) => (target.keepsTied && !otherNodes.admits(pod)) || (target.keepsBlocked && (0,scheduling/* isBlocked */.lT)(pod, budgets)));
+        const evictedPods = affected.filter((pod) => !keptPods.includes(pod));
+        const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptPods };
         return { ...target, ...pods, workloads, removedNodes, otherNodes };
     });
 }
@@ -43915,9 +43925,9 @@ function checkBudgets(disruption) {
         return reportUnread('pods', pods, { isRequired: false });
     if (budgets.kind === 'unknown')
         return reportUnread('PodDisruptionBudgets', budgets, { isRequired: false });
-    const blocked = findBlockedPods(disruption, budgets.value);
     if (disruption.keepsBlocked)
-        return reportKeptPods(disruption, blocked);
+        return reportKeptPods(disruption);
+    const blocked = findBlockedPods(disruption, budgets.value);
     return [
         ...reportPermanentBlocks(disruption, blocked),
         ...reportDeadReplicas(disruption, blocked),
@@ -43945,15 +43955,9 @@ function findBlockedPods(disruption, budgets) {
     }
     return blocked;
 }
-function reportKeptPods({ node, keptTiedPods }, blocked) {
-    const kept = [
-        ...blocked.permanently.map(({ pod, cause }) => `${pod} (${cause})`),
-        ...blocked.byDeadReplicas.keys(),
-        ...blocked.forNow,
-        ...keptTiedPods.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (fits no other node)`),
-    ];
-    const evidence = `Unless they can leave by then, these pods keep running on ${node}: ${(0,pods_workloads/* listObjects */.L)(kept)}.`;
-    return kept.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
+function reportKeptPods({ node, keptPods }) {
+    const evidence = `Unless they can leave by then, these pods keep running on ${node}: ${(0,pods_workloads/* listObjects */.L)(keptPods.map(pods_workloads/* keyOf */.TN))}.`;
+    return keptPods.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
 }
 function reportPermanentBlocks({ node, isRemoved }, { permanently }) {
     const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
@@ -43961,7 +43965,7 @@ function reportPermanentBlocks({ node, isRemoved }, { permanently }) {
         ? 'ends the pods regardless'
         : 'leaves the pods in place, and interrupts runner jobs under Compose';
     return failIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => pod))} (${cause})`), 'Relax the budget until all these pods can be down at once. If the budget sets minAvailable, you can add ' +
-        `replicas on other nodes instead. Or set ${(0,option_names/* optionValue */.TN)('drain', 'none')}, which ${effectOfNoDrain}.`).map((failure) => ({ ...failure, namesOverride: true }));
+        `replicas on other nodes instead. Or set ${(0,option_names/* optionValue */.TN)('drain', 'none')} for one run, which ${effectOfNoDrain}.`).map((failure) => ({ ...failure, namesOverride: true }));
 }
 function reportDeadReplicas({ node }, { byDeadReplicas }) {
     const deadNodes = [...new Set([...byDeadReplicas.values()].flat().map((pod) => pod.node))];
@@ -53451,6 +53455,7 @@ function applyChanges(nodes, changes) {
 /* harmony export */   W: () => (/* binding */ Placement),
 /* harmony export */   ZG: () => (/* binding */ whyNotPlaceable),
 /* harmony export */   ck: () => (/* binding */ matchesNode),
+/* harmony export */   lT: () => (/* binding */ isBlocked),
 /* harmony export */   o$: () => (/* binding */ findBudgets),
 /* harmony export */   uF: () => (/* binding */ asReadyAndUncordoned)
 /* harmony export */ });
@@ -53494,6 +53499,10 @@ function findBudgets(pod, budgets) {
     if (pod.phase === 'Pending')
         return [];
     return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
+}
+function isBlocked(pod, budgets) {
+    const own = findBudgets(pod, budgets);
+    return own.length > 1 || own[0]?.disruptionsAllowed === 0;
 }
 function asReadyAndUncordoned(node) {
     const taints = node.taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/'));
@@ -54215,6 +54224,7 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   hu: () => (/* binding */ runsVersion),
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
+/* harmony export */   mq: () => (/* binding */ continuesOnApply),
 /* harmony export */   tH: () => (/* binding */ listReleases),
 /* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zg: () => (/* binding */ findOnlyServer),
@@ -54340,6 +54350,10 @@ const findFailedNode = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */
 function findNodeAwaitingWorkloads(facts) {
     const host = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
     return host && (host.isInService || (0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host)) ? host : undefined;
+}
+function continuesOnApply(facts) {
+    const { host, usesCommand } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts) ?? {};
+    return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
 }
 
 

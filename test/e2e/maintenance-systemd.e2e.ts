@@ -229,7 +229,7 @@ stage('a stalled release restarts each node once, and spares a job, a replica an
   const fewest = await withJobAndReplicas('job', async (onOutput) => {
     const run = await expectMergeToUpgrade(upgrading, proposal, version, { onOutput });
     expect(run.leftInTemp).toEqual([]);
-    expect(managed.lastCheckRun.summary.replaceAll('`', '')).toMatch(
+    expect(run.summary.replaceAll('`', '')).toMatch(
       /stayed on mini-3.*default\/broker-\S+ \(blocked by.*default\/db-0 \(fits no.*default\/photos-0 \(fits no/,
     );
   });

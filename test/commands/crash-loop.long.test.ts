@@ -6,6 +6,7 @@ import type { Hooks } from '../model/clients.js';
 import { crashLoop, repair } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';
 import { flat } from './five-hosts.js';
+import { NO_ROLLBACK } from './upgrading-owner.js';
 
 // What each command advises after a restart or an upgrade has left k3s in a crash loop.
 
@@ -19,7 +20,8 @@ function crashOnRestart(name: string, role: 'server' | 'agent'): Hooks {
 test('after a release has crashed a server, the advice leads to its log and back to a healthy cluster', async () => {
   const session = await adopted({ inventory: `${INVENTORY}    k3s_version: v1.33.7+k3s3\n` });
   const fails = async (words: string) => flat(await session.run(words, { exitCode: 1 }));
-  await session.run('upgrade --yes', { exitCode: 1, ...crashOnRestart('node2', 'server') });
+  // Without a rollback, nothing shows yet that the old release would exit too.
+  await session.run('upgrade --yes', { exitCode: 1, ...crashOnRestart('node2', 'server'), ...NO_ROLLBACK });
 
   for (const words of ['status', 'drift', 'apply']) {
     const screen = await fails(words);

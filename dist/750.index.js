@@ -45377,6 +45377,9 @@ function blockersExplainOutage(facts, { quorum }, blockers) {
 function explainMissingServers(facts, evidence) {
     const listServers = (0,former_servers/* adviseListingServers */.Vk)(facts);
     const unlistedApi = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
+    const hasHungServer = facts.hosts.some((host) => host.desiredRole === 'server' && host.current?.engine?.state === 'hung');
+    if (unlistedApi !== null && hasHungServer)
+        return null;
     if (unlistedApi !== null)
         return (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], listServers ?? unlistedApi);
     const guarded = (0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts);

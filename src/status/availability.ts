@@ -67,6 +67,11 @@ function blockersExplainOutage(facts: Facts, { quorum }: ClusterReadings, blocke
 function explainMissingServers(facts: Facts, evidence: StatusEvidence): Fault | null {
   const listServers = adviseListingServers(facts);
   const unlistedApi = adviseUnlistedApi(facts, evidence);
+  // Containers keep running under a hung Docker engine. Such a server explains that API, and has an error of its own.
+  const hasHungServer = facts.hosts.some(
+    (host) => host.desiredRole === 'server' && host.current?.engine?.state === 'hung',
+  );
+  if (unlistedApi !== null && hasHungServer) return null;
   // If the inventory lists no server at all, the advice on that also covers an edit that replaces them.
   if (unlistedApi !== null) return errorFromAdvice('api-unavailable', [], listServers ?? unlistedApi);
   // No datastore is left, as after an uninstall, but the guards of the former cluster remain.

@@ -1165,9 +1165,12 @@ function groupPodsByWorkload({ pods, replicaSets, nodes }, node) {
         return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
     });
 }
+function isAsleep({ name, ready }, changing) {
+    return name !== changing && !ready;
+}
 function isStranded(pod, nodes, node) {
-    const isAsleep = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
-    return isAsleep && !(0,workloads/* isFinished */.$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
+    const isOnSleepingNode = nodes.some((each) => each.name === pod.node && isAsleep(each, node));
+    return isOnSleepingNode && !(0,workloads/* isFinished */.$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
 }
 const countReady = (pods = []) => pods.filter(({ ready }) => ready).length;
 function computeBaseline(snapshot, { node, startsServer, runners }, earlier) {
@@ -1231,9 +1234,9 @@ function isExcused(pod, { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected
         return false;
     if (skipsRejected)
         return true;
-    const isAsleep = ({ name, ready }) => name !== node && !ready;
+    const asleep = nodes.filter((each) => isAsleep(each, node));
     const fits = (among) => new scheduling/* Placement */.W(among.map(scheduling/* asReadyAndUncordoned */.uF), pods.filter(workloads/* isActivePod */.OV), []).admits(pod);
-    if (fits(nodes.filter(isAsleep)) && !fits(nodes.filter((each) => !isAsleep(each))))
+    if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each))))
         return true;
     const own = nodes.find(({ name }) => name === node);
     return skipsPodsNotAdmitted && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null;
@@ -1443,7 +1446,7 @@ function selectDue(pods, budgets, otherNodes) {
 }
 const [FIRST, SECOND, LAST] = [0, 1, 2];
 function turnOf(pod, budgets, otherNodes) {
-    if ((0,scheduling/* isBlocked */.lT)(pod, budgets))
+    if ((0,scheduling/* isBlockedByBudget */.Pc)(pod, budgets))
         return FIRST;
     if ((0,scheduling/* findBudgets */.o$)(pod, budgets).length > 0)
         return otherNodes.admits(pod) ? FIRST : SECOND;
@@ -35097,9 +35100,10 @@ function planBeginning(facts, contacted, request, failed) {
     const queue = (0,select_hosts/* selectHosts */.sd)(facts, request);
     const available = queue.filter((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host));
     const [first] = available;
-    const required = queue.filter((host) => !(0,select_hosts/* catchesUpLater */.Zu)(facts, request, host));
-    if (first === undefined)
+    if (first === undefined) {
+        const required = queue.filter((host) => !(0,select_hosts/* catchesUpLater */.Zu)(facts, request, host));
         return (0,host_plan/* stop */.ds)(checkQueue(facts, request, required));
+    }
     const refused = checkQueue(facts, request, available);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
@@ -43882,7 +43886,7 @@ function buildDisruptions(workloads, targets, changes) {
         const ownPods = clusterPods.filter((pod) => pod.node === target.node && (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isTerminating */.fy)(pod));
         const isLeftToFinish = (pod) => isRunner(pod) || (target.isDrained && (0,pods_workloads/* isRunningHelm */.WK)(pod));
         const affected = ownPods.filter((pod) => !isLeftToFinish(pod) && !(0,dns/* isReleased */.OZ)(pod) && !keptDnsPods.includes(pod));
-        const keptPods = affected.filter((pod) => (target.keepsTied && !otherNodes.admits(pod)) || (target.keepsBlocked && (0,scheduling/* isBlocked */.lT)(pod, budgets)));
+        const keptPods = affected.filter((pod) => (target.keepsTied && !otherNodes.admits(pod)) || (target.keepsBlocked && (0,scheduling/* isBlockedByBudget */.Pc)(pod, budgets)));
         const evictedPods = affected.filter((pod) => !keptPods.includes(pod));
         const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptPods };
         return { ...target, ...pods, workloads, removedNodes, otherNodes };
@@ -53455,10 +53459,10 @@ function applyChanges(nodes, changes) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   GD: () => (/* binding */ tolerates),
+/* harmony export */   Pc: () => (/* binding */ isBlockedByBudget),
 /* harmony export */   W: () => (/* binding */ Placement),
 /* harmony export */   ZG: () => (/* binding */ whyNotPlaceable),
 /* harmony export */   ck: () => (/* binding */ matchesNode),
-/* harmony export */   lT: () => (/* binding */ isBlocked),
 /* harmony export */   o$: () => (/* binding */ findBudgets),
 /* harmony export */   uF: () => (/* binding */ asReadyAndUncordoned)
 /* harmony export */ });
@@ -53503,7 +53507,7 @@ function findBudgets(pod, budgets) {
         return [];
     return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
 }
-function isBlocked(pod, budgets) {
+function isBlockedByBudget(pod, budgets) {
     const own = findBudgets(pod, budgets);
     return own.length > 1 || own[0]?.disruptionsAllowed === 0;
 }

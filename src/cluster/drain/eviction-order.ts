@@ -4,7 +4,7 @@
 // For example, n3 runs a web server, a database whose budget allows no eviction, and a photo library with a local
 // volume. The web server moves, the database is refused, and the photo library keeps running.
 
-import { findBudgets, isBlocked, type Placement } from '../../state/pods/scheduling.js';
+import { findBudgets, isBlockedByBudget, type Placement } from '../../state/pods/scheduling.js';
 import type { DisruptionBudget, Pod } from '../../state/pods/workloads.js';
 
 /** Those of the node's remaining `pods` whose turn it is. Pods with a budget are first, so that a refusal shows early. */
@@ -30,7 +30,7 @@ const [FIRST, SECOND, LAST] = [0, 1, 2];
 
 function turnOf(pod: Pod, budgets: readonly DisruptionBudget[], otherNodes: Placement): number {
   // A pod that its budgets block is tried at once, so that the refusal precedes every eviction that does harm.
-  if (isBlocked(pod, budgets)) return FIRST;
+  if (isBlockedByBudget(pod, budgets)) return FIRST;
   // This eviction may use up the budget, and so block another pod of the node.
   if (findBudgets(pod, budgets).length > 0) return otherNodes.admits(pod) ? FIRST : SECOND;
   if (!otherNodes.admits(pod)) return LAST;

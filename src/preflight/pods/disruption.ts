@@ -1,7 +1,7 @@
 import { valueOr } from '../../state/observed/known.js';
 import { isReleased, readyDnsPods } from '../../state/pods/dns.js';
 import { applyChanges, type NodeChange } from '../../state/pods/node-changes.js';
-import { isBlocked, Placement } from '../../state/pods/scheduling.js';
+import { isBlockedByBudget, Placement } from '../../state/pods/scheduling.js';
 import {
   type DisruptedNode,
   isEvictable,
@@ -57,7 +57,8 @@ export function buildDisruptions(
     const isLeftToFinish = (pod: Pod): boolean => isRunner(pod) || (target.isDrained && isRunningHelm(pod));
     const affected = ownPods.filter((pod) => !isLeftToFinish(pod) && !isReleased(pod) && !keptDnsPods.includes(pod));
     const keptPods = affected.filter(
-      (pod) => (target.keepsTied && !otherNodes.admits(pod)) || (target.keepsBlocked && isBlocked(pod, budgets)),
+      (pod) =>
+        (target.keepsTied && !otherNodes.admits(pod)) || (target.keepsBlocked && isBlockedByBudget(pod, budgets)),
     );
     const evictedPods = affected.filter((pod) => !keptPods.includes(pod));
     const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptPods };

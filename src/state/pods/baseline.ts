@@ -85,10 +85,15 @@ function groupPodsByWorkload(
   });
 }
 
+/** A node other than the one that the run is changing is not Ready, and so may have gone to sleep. */
+function isAsleep({ name, ready }: SchedulingNode, changing: string): boolean {
+  return name !== changing && !ready;
+}
+
 /** The pod is on another node, which has gone to sleep. Kubernetes replaces only a ReplicaSet's pods there. */
 function isStranded(pod: Pod, nodes: readonly SchedulingNode[], node: string): boolean {
-  const isAsleep = nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
-  return isAsleep && !isFinished(pod) && pod.controller?.kind !== 'ReplicaSet';
+  const isOnSleepingNode = nodes.some((each) => each.name === pod.node && isAsleep(each, node));
+  return isOnSleepingNode && !isFinished(pod) && pod.controller?.kind !== 'ReplicaSet';
 }
 
 const countReady = (pods: readonly Pod[] = []): number => pods.filter(({ ready }) => ready).length;
@@ -235,10 +240,10 @@ function isExcused(pod: Pod, { node, nodes, pods, skipsPodsNotAdmitted, skipsRej
   if (!isRejected) return false;
   if (skipsRejected) return true;
   // The replacement of a pod on a sleeping node may fit only that node, as with one replica for each node.
-  const isAsleep = ({ name, ready }: SchedulingNode): boolean => name !== node && !ready;
+  const asleep = nodes.filter((each) => isAsleep(each, node));
   const fits = (among: readonly SchedulingNode[]): boolean =>
     new Placement(among.map(asReadyAndUncordoned), pods.filter(isActivePod), []).admits(pod);
-  if (fits(nodes.filter(isAsleep)) && !fits(nodes.filter((each) => !isAsleep(each)))) return true;
+  if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each)))) return true;
   const own = nodes.find(({ name }) => name === node);
   return skipsPodsNotAdmitted && own !== undefined && whyNotPlaceable(pod, asReadyAndUncordoned(own)) !== null;
 }

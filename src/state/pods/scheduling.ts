@@ -68,7 +68,7 @@ export function findBudgets(pod: Pod, budgets: readonly DisruptionBudget[]): rea
 }
 
 /** Whether the budgets refuse the pod's eviction now. The Eviction API refuses any pod that has several. */
-export function isBlocked(pod: Pod, budgets: readonly DisruptionBudget[]): boolean {
+export function isBlockedByBudget(pod: Pod, budgets: readonly DisruptionBudget[]): boolean {
   const own = findBudgets(pod, budgets);
   return own.length > 1 || own[0]?.disruptionsAllowed === 0;
 }

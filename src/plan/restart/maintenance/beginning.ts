@@ -43,9 +43,11 @@ export function planBeginning(
   const queue = selectHosts(facts, request);
   const available = queue.filter((host) => !isLeftForLater(facts, host));
   const [first] = available;
-  // If no selected host is available, their checks say why.
-  const required = queue.filter((host) => !catchesUpLater(facts, request, host));
-  if (first === undefined) return stop(checkQueue(facts, request, required));
+  if (first === undefined) {
+    // No selected host is available. The checks say why, unless the host can catch up later.
+    const required = queue.filter((host) => !catchesUpLater(facts, request, host));
+    return stop(checkQueue(facts, request, required));
+  }
   const refused = checkQueue(facts, request, available);
   if (refused.length > 0) return stop(refused);
 

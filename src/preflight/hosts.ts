@@ -146,7 +146,8 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => haveDifferentEtcdMinors(version, installed));
   if (isAllowed && !mixesEtcd) return result('warning', [name], evidence, fix);
   const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
-  return { ...result('failure', [name], cause, fix), ...adviseOnSkew(scope.facts, name, installed) };
+  const failure = { ...result('failure', [name], cause, fix), ...adviseOnSkew(scope.facts, name, installed) };
+  return joinsEtcd ? { ...failure, bindsRepair: true } : failure;
 }
 
 /** etcd warns about a peer beyond one second. Service account tokens have one minute of leeway. */

@@ -57,6 +57,7 @@ interface Context {
 type Handler<Action> = (action: Action, context: Context) => boolean | Promise<boolean>;
 
 const MAX_ROUNDS = 25;
+const MAX_DEPTH = 5;
 
 /**
  * Follows fleet-role's remedies, and has no ideas of its own, until the status is healthy, an apply succeeds, the
@@ -147,7 +148,8 @@ class Operator {
       const { actions } = context;
       const key = JSON.stringify(actions) + (actions[0]?.kind === 'manual' ? context.advice.message : '') + before;
       if (this.#tried.has(key)) continue;
-      this.#tried.add(key);
+      // At the greatest depth, the refusal of a command is not followed, so that command gets another try.
+      if (depth < MAX_DEPTH) this.#tried.add(key);
       if (await followVersionAdvice(this.#world, context.advice.message, () => this.#pullsFirst())) return;
       for (const action of actions) if (!(await this.#perform(action, context))) break;
       if (this.situation !== before) return;
@@ -227,7 +229,8 @@ class Operator {
         return this.#recognisesForeignHosts(actions);
       if (advice.code === 'new-first-server') return this.#keepFirstServer(this.#world.appliedCommit);
       if (advice.code === 'two-identities') return this.#chooseCluster(advice);
-      if (advice.message.includes('If you are replacing them all')) return this.#declareVoters();
+      if (advice.message.includes("add the cluster's servers to the inventory"))
+        return this.#pullsFirst() || this.#declareVoters();
       if (advice.code === 'stray-recovery') return this.#recognisesStrayFiles(advice);
       if (advice.message.includes('node_address') && this.#world.state.routes !== undefined)
         return this.#change('correct the addresses', { ...this.#world.state, routes: undefined });
@@ -365,7 +368,7 @@ class Operator {
     // An apply that records its commit has done what it was advised for, even if its upgrade is then refused.
     const hasRecorded = this.#world.appliedCommit !== appliedCommit;
     if (isFirst && actions[0] === command && !hasRecorded) checkNotRedirected(command, outcome);
-    if (!succeeded && depth < 5) await this.follow(plan.refusals, depth + 1);
+    if (!succeeded && depth < MAX_DEPTH) await this.follow(plan.refusals, depth + 1);
     return succeeded;
   }
 

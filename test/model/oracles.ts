@@ -229,7 +229,7 @@ export function checkReplaceable(
 }
 
 /** Throws if a step returns a node without being asked to, or costs a second server while one is taken out. */
-export function checkTakenOut({ step, machine, before, after }: Effect, command: Command): void {
+export function checkTakenOut({ step, machine, before, after }: Effect, start: State, command: Command): void {
   const isOut = (state: State, name: string) => state.nodes[name]?.takenOut !== undefined;
   const returns =
     isOut(before, machine) && machine in after.nodes && (!isOut(after, machine) || step.action === 'uncordon');
@@ -238,8 +238,12 @@ export function checkTakenOut({ step, machine, before, after }: Effect, command:
     throw new Violation('harm', `${step.action} returns ${machine}`);
   const other = votersOf(before, 0).find(({ host }) => host !== machine && isOut(before, host));
   const stops = (step.action === 'stop-service' || step.action === 'restart-service') && step.role === 'server';
+  // The rollback of a promotion removes a voter that the run itself has added.
+  const isNewVoter = !votersOf(start, 0).some(({ host }) => host === machine);
   const costsVoter =
-    serverDefect(before, machine) === null && (stops || ['take-out', 'remove-member'].includes(step.action));
+    !isNewVoter &&
+    serverDefect(before, machine) === null &&
+    (stops || ['take-out', 'remove-member'].includes(step.action));
   if (other !== undefined && costsVoter && command.kind !== 'recover')
     throw new Violation('harm', `${step.action} ${machine} while ${other.host} is taken out`);
 }

@@ -487,6 +487,7 @@ export function applyStep(state: State, step: Step): Outcome {
         return onHost(() =>
           withMachine(state, name, { backup: backup ?? { id: step.id, data: machine.data, isReset: false } }),
         );
+      if (machine.server === 'absent' && machine.agent === 'absent') return { failed: 'k3s is not installed' };
       if (backup === null || (machine.data === null && step.snapshot === null)) return { failed: 'nothing to reset' };
       return onHost(() =>
         backup.isReset ? state : withMachine(reset(state, name), name, { backup: { ...backup, isReset: true } }),

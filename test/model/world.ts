@@ -84,6 +84,8 @@ export class World {
   #configMap: Backend['configMap'];
   readonly #snapshots: Snapshots = new Map();
   readonly #backups = new Backups();
+  /** The unlisted Nodes that a run has named. While a host's name is unknown, a later run cannot name them again. */
+  #namedNodes = new Set<string>();
   #now = 1_800_000_000_000;
 
   constructor(state: State, inventory: Inventory) {
@@ -232,7 +234,7 @@ export class World {
     );
     for (const effect of trace.filter((each) => hasData(each.before))) {
       checkStep(effect, command.forceUnreachable === true);
-      checkTakenOut(effect, command);
+      checkTakenOut(effect, start, command);
       const followsApply = !firstPass.includes(effect);
       checkNamed(effect, start, this.inventory, followsApply ? UPGRADE : command);
       if (this.inventory.version !== undefined) {
@@ -289,9 +291,11 @@ export class World {
     }
     const declared = [...inventory.servers, ...inventory.agents].map((host) => this.#meant(host));
     const isNamed = (name: string) => isNoted(plan, name) || isNoted(plan, nodeNameOf(state, name));
-    const forgotten = Object.keys(state.nodes).filter(
-      (name) => !declared.includes(name) && isActive(machineOf(state, name).agent) && !isNamed(name),
+    const unlisted = Object.keys(state.nodes).filter((name) => !declared.includes(name));
+    const forgotten = unlisted.filter(
+      (name) => isActive(machineOf(state, name).agent) && !isNamed(name) && !this.#namedNodes.has(name),
     );
+    this.#namedNodes = new Set(unlisted.filter((name) => !forgotten.includes(name)));
     const cordoned = declared.filter((name) => state.nodes[name]?.cordoned && !mayBeSkipped(state, name));
     // The apply that adds a dead server's replacement as an agent may leave that server down, if it says so.
     const addsAgent = inventory.agents.some((name) => ![...lastApplied.servers, ...lastApplied.agents].includes(name));

@@ -76,7 +76,11 @@ const checkAdoption: HostCheck = (facts, host) => {
   // A server that the operator has given up may be replaced at once.
   const replacesLostServer = desiredRole === 'server' && refillsCluster(facts);
   const isLost = (each: HostFacts): boolean => isGivenUp(facts, each);
-  if (replacesLostServer && (intent.forceUnreachable || facts.hosts.some(isLost))) return null;
+  // Without a spare machine, the only valid inventory for two working servers keeps one of them.
+  const { healthyVoters } = facts.members;
+  const keepsOther = healthyVoters.length === 2 && facts.state.desired.cluster.servers.length === 1;
+  const followsLoss = replacesLostServer || (keepsOther && host.isHealthyVoter);
+  if (followsLoss && (intent.forceUnreachable || facts.hosts.some(isLost))) return null;
   return refuseBeforeAdoption(facts, host, replacesLostServer);
 };
 

@@ -21,7 +21,8 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
   const oldest = oldestOf(servers);
   const isBehind = isOlderThan(running, oldest) && !mayGoBackInPlace(oldest, running, true);
   if (host.runningRole === 'agent' && isBehind) return adviseCatchingUp(facts, host, oldest);
-  if (new Set(servers.map(minorReleaseOf)).size < 2) return null;
+  // A rejoin has no role change to revert, and no upgrade can continue before it. Its host may get any release.
+  if (host.needsRejoin || new Set(servers.map(minorReleaseOf)).size < 2) return null;
   const upgrade = { kind: 'maintenance', mode: 'upgrade' } as const;
   const reverts = facts.hosts
     .filter((each) => each.changesMembership)

@@ -1,4 +1,3 @@
-import { valueOr } from '../observed/known.js';
 import type { Observation } from '../observed/observation.js';
 
 // k3s migrates from SQLite only at the start that creates etcd. If it exits meanwhile, as at a reboot, the next start
@@ -8,14 +7,10 @@ import type { Observation } from '../observed/observation.js';
 // A `state.db` beside etcd is not enough, because it may be left over from an earlier installation.
 
 /** Whether the host has begun to migrate the managed cluster's datastore to etcd, and has not finished. */
-export function hasUnfinishedMigration({ hosts, servers }: Observation, name: string): boolean {
+export function hasUnfinishedMigration({ hosts }: Observation, name: string): boolean {
   const host = hosts.get(name);
   if (host?.kind !== 'reached' || !host.hasUnmigratedSqlite) return false;
   // Earlier releases recorded nothing on SQLite but the role, and recorded the identity as soon as a server had etcd.
   const wasManagedEarlier = host.clusterId === null && host.roleFile === 'server' && host.managedFiles === 'own';
-  if (!host.wasOnSqlite && !wasManagedEarlier) return false;
-  // If a playbook has joined other servers to that etcd, this host's datastore is no longer the only one.
-  const server = servers.get(name);
-  const members = server && valueOr(server.members, null);
-  return members ? members.length === 1 : host.joinUrl === '';
+  return host.wasOnSqlite === true || wasManagedEarlier;
 }

@@ -40,7 +40,9 @@ export function chooseJoinUrl(situation: Situation): Choice {
   if (members.isSqlite) return chooseOnSqlite(situation);
   if (isMembershipUnknown(situation)) return written;
   if (isOnlyMember(situation)) return '';
-  if (declaredTarget !== undefined && staysJoinable(situation, declaredTarget)) return declaredTarget;
+  // Another address of a server that is down could not be tested, so it has to wait.
+  const mustWait = situation.isObserved && declaredTarget?.isHealthyVoter === false;
+  if (declaredTarget !== undefined && !mustWait && staysJoinable(situation, declaredTarget)) return declaredTarget;
   if (currentTarget !== undefined && staysJoinable(situation, currentTarget)) return written;
   if (startsFromDatastore(host) && (declaredTarget?.desiredRole ?? 'server') === 'server') return written;
   return findInterimServer(situation) ?? written;

@@ -134,4 +134,10 @@ testIncidents({
     declare({ n1: 'agent', n3: 'agent' }),
     on('n2', events.leftoverSqlite),
   ],
+  'a second cluster on a new server, while a join URL awaits the other address of a server that is down': [
+    ['SSSA', { mesh: true, aliases: true }],
+    on('n2', events.uninstall),
+    on('n4', events.straySqlite),
+    declare({ n3: 'agent', n4: 'server' }),
+  ],
 });

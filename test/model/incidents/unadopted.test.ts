@@ -190,4 +190,5 @@ testIncidents({
     on('n4', events.composeDown),
     on('n1', events.loseDatastore),
   ],
+  'a dead server of three, without an agent and before adoption': [unadopted('SSS'), on('n2', events.powerOff)],
 });

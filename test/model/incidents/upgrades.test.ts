@@ -9,16 +9,27 @@ import {
   CONTAINERS,
   cut,
   declare,
+  type Event,
   on,
   playbook,
   release,
   replaceLost,
+  revert,
   run,
   runWith,
   swap,
   testIncidents,
   UPGRADING,
 } from './support.js';
+
+/** The upgrade takes the servers in the order n2, n3, n1. */
+const stallsAt =
+  (name: string): Event =>
+  (world) =>
+    world.run(
+      { kind: 'apply' },
+      { inject: ({ action, host }) => (action === 'drain' && host === name ? 'fail' : undefined) },
+    );
 
 testIncidents({
   'an agent that begins to crash during a rollout of the servers': [
@@ -93,5 +104,36 @@ testIncidents({
     apply,
     declare({ n1: 'server', n5: 'server' }),
     on('n3', events.loseDatastore),
+  ],
+  'a revert from a stalled fix to the patch release that has crashed before': [
+    ['SSSA', UPGRADING],
+    (world) => {
+      world.state = { ...world.state, brokenRelease: 'v1.34.8+k3s1' };
+    },
+    release('v1.34.8+k3s1'),
+    apply,
+    release('v1.34.9+k3s1'),
+    stallsAt('n1'),
+    revert,
+    apply,
+  ],
+  'the promotion of a drained agent that is reinstalled with a release two minors ahead': [
+    ['SSSA', UPGRADING],
+    run({ kind: 'drain', host: 'n4' }),
+    on('n4', events.wipe),
+    declare({ n3: 'agent', n4: 'server' }),
+    release('v1.36.4+k3s1'),
+  ],
+  'the lost datastore of the only server that a stalled minor upgrade has finished': [
+    ['SSSA', { ...CONTAINERS, ...UPGRADING }],
+    release('v1.35.4+k3s1'),
+    stallsAt('n3'),
+    on('n2', events.loseDatastore),
+  ],
+  'the lost datastore of the only server that a stalled minor upgrade has not reached': [
+    ['SSSA', UPGRADING],
+    release('v1.35.4+k3s1'),
+    stallsAt('n1'),
+    on('n1', events.loseDatastore),
   ],
 });

@@ -1,4 +1,4 @@
-import { isOlderThan } from '../../../fleet/k3s-version.js';
+import { isOlderThan, versionsDiffer } from '../../../fleet/k3s-version.js';
 import { mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
 import type { StepAction } from '../../../operations/step.js';
 import type { NodeUpgrade } from '../../../state/cluster-state.js';
@@ -34,7 +34,7 @@ export function findUnfinishedUpgrade(start: Facts, now: Facts, steps: readonly 
   // If an earlier attempt has left the node down or on this very release, the record has what it ran before that.
   const running = host.isInService ? host.node?.version : null;
   const recorded = stateBeforeRestart(start, host);
-  const before = running && isOlderThan(running, last.version) ? { ...recorded, version: running } : recorded;
+  const before = running && versionsDiffer(running, last.version) ? { ...recorded, version: running } : recorded;
   return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
 
@@ -58,7 +58,7 @@ export function hasReleaseFailed(start: Facts, upgrade: NodeUpgrade, failedHosts
 /** A new minor release of Kubernetes or etcd may have converted a server's datastore before it exited. */
 export function isSafeToRollBack(host: HostFacts, upgrade: Pick<NodeUpgrade, 'release' | 'before'>): boolean {
   const [release, version] = [upgrade.release, upgrade.before.version ?? ''];
-  if (!isOlderThan(version, release)) return false;
+  if (!versionsDiffer(version, release)) return false;
   return host.host.role === 'agent' || mayGoBackInPlace(release, version, !host.isOnSqlite);
 }
 

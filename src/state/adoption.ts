@@ -1,5 +1,6 @@
 import type { Facts } from './facts.js';
 import { type HostFacts, isUnprovisionedServer } from './host-facts.js';
+import { listDeadVoters } from './lost-hosts/dead-voters.js';
 import type { Member } from './observed/cluster.js';
 import { runOf } from './run-kind.js';
 
@@ -41,6 +42,21 @@ export function refillsCluster(facts: Facts): boolean {
   // A second server may have left etcd for a rejoin, which cannot finish until the lost one is removed.
   const keepsSize = hasLostServer && declared === hosts.filter(({ node }) => node?.hasServerMetadata).length;
   return working > 0 && lacksOne && !demotesWorking && (declared === working + 1 || keepsSize);
+}
+
+/**
+ * Whether the inventory keeps one of the two servers that have survived a third. An owner without a spare machine has
+ * no other way to an odd number of servers.
+ */
+export function keepsOneSurvivor(facts: Facts): boolean {
+  const { members, hosts } = facts;
+  const [kept, ...others] = hosts.filter(({ desiredRole }) => desiredRole === 'server');
+  // Once the lost server has left etcd, only its Node shows that there was a third.
+  const hasLostServer =
+    listDeadVoters(facts).length > 0 ||
+    !members.areAllMatched ||
+    hosts.some(({ current, node }) => current === null && node?.hasServerMetadata);
+  return hasLostServer && kept?.isHealthyVoter === true && others.length === 0 && members.healthyVoters.length === 2;
 }
 
 /**

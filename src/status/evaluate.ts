@@ -105,7 +105,7 @@ function findProblemsOfHosts(
   return facts.hosts.flatMap((host) => {
     // A host that reports another's node name puts that one in doubt too, so it keeps its error even while it leaves.
     const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
-    if (host.entry.leaving && !hasNameConflict) return findLeavingHostProblem(host, apply) ?? [];
+    if (host.entry.leaving && !hasNameConflict) return findLeavingHostProblem(facts, host, apply) ?? [];
     const problem = findHostProblem(facts, readings, host);
     if (problem === null) return [];
     return canApply ? withPlannedFix(problem, host, apply) : problem;

@@ -11,6 +11,7 @@ import { type Advice, advise, withCause, withFallback } from '../operations/advi
 import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
 import { APPLY, isSameRemedy, isWritingCommand, type Remedy } from '../operations/remedy.js';
 import { findRootRefusal, hasRepair, type NextApply } from '../plan/next-apply/plan-next-apply.js';
+import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { Fault } from './fault.js';
 
@@ -89,14 +90,19 @@ export function withPlannedStarts(problem: Fault, { steps }: NextApply): Fault {
   return { ...problem, advice: { ...advice, shown: [APPLY], remedy: { actions: [APPLY], fallback: actions } } };
 }
 
-/** A host that has left the inventory matters only while it is an etcd member, or an apply has work to do there. */
-export function findLeavingHostProblem({ name, isMember }: HostFacts, apply: NextApply): Fault | null {
+/**
+ * A host that has left the inventory matters only while it is an etcd member, or an apply has work to do there. A dead
+ * host cannot report its node name, so any member that matches no other host may be its own.
+ */
+export function findLeavingHostProblem({ members }: Facts, host: HostFacts, apply: NextApply): Fault | null {
+  const { name, isMember } = host;
+  const mayBeMember = isMember || (host.host.nodeName === null && !members.areAllMatched);
   const isPlanned =
-    apply.steps.some(({ host }) => host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
-  if (!isPlanned && !isMember) return null;
+    apply.steps.some((step) => step.host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
+  if (!isPlanned && !mayBeMember) return null;
   const refusal = findRootRefusal(apply, [name]);
   const fix: Advice = refusal === undefined ? advise('To remove it, run:', APPLY) : noticeAsAdvice(refusal);
   const advice = withCause(`${name} has left the inventory, but not ${isMember ? 'etcd' : 'the cluster'}.`, fix);
-  if (isMember) return { code: 'ghost-member', severity: 'error', hosts: [name], advice };
+  if (mayBeMember) return { code: 'ghost-member', severity: 'error', hosts: [name], advice };
   return { code: 'unlisted-node', severity: 'warning', hosts: [name], advice };
 }

@@ -14,6 +14,8 @@ import { errorFromAdvice, type Fault } from './fault.js';
 /** Whether etcd has quorum; null if the evidence proves neither. The most direct evidence is considered first. */
 export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | null {
   const { members, state } = facts;
+  // The etcd of a failed migration lacks the data, even if other servers have joined it and are ready.
+  if (facts.hosts.some(({ name }) => hasUnfinishedMigration(state.observed, name))) return null;
   // An API server is ready only while its datastore works.
   const responses = members.apiServers.flatMap(({ name }) => state.observed.servers.get(name) ?? []);
   if (responses.some(({ ready }) => valueOr(ready, false))) return true;
@@ -21,9 +23,8 @@ export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | nul
   // If the hosts have conflicting datastores, it is unknown which of them belong to this cluster.
   const hasConflict = members.foreignClusters.length > 0 || members.conflictingDatastores.length > 0;
   if (!members.isApiUp && hasConflict) return null;
-  // The same holds if the only etcd lacks the data, or if the cluster runs on servers that cannot be seen.
+  // The same holds if the cluster runs on servers that cannot be seen.
   if (evidence.routeToApi !== undefined && valueOr(evidence.routeToApi, null) !== null) return null;
-  if (facts.hosts.some(({ name }) => hasUnfinishedMigration(state.observed, name))) return null;
 
   // etcd's own metrics say whether a member sees a leader.
   const { expected, possible } = estimateMembership(facts);

@@ -23,6 +23,8 @@ interface Stop {
 export function addDisruptionWarnings(facts: Facts, advice: Advice): Advice {
   const stops = listStops(facts, advice);
   const sideEffects = [...warnAboutJobs(facts, stops), ...warnAboutHeadscale(stops)];
+  // The etcd of a migration that has failed lacks the cluster's data, so its quorum is not worth keeping.
+  if (advice.shown.some(({ kind }) => kind === 'undo-migration')) return addWarnings(advice, sideEffects);
   const stoppedVoters = stops.filter(stopsActiveVoter).map(({ host }) => host);
   const neededVoter = stoppedVoters.find((host) => isNeededForQuorum(facts, host));
   if (neededVoter === undefined)

@@ -1,9 +1,8 @@
 import { manualLink } from '../../messages/manual.js';
-import { remedyOf, STATUS } from '../../operations/remedy.js';
+import { STATUS } from '../../operations/remedy.js';
 import { hasUnfinishedMigration } from '../../state/etcd/unfinished-migration.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf } from '../../text/lists.js';
 import { returnToSqlite, stopServer } from '../advice/host-commands.js';
 import { type ClusterDetector, finding } from '../finding.js';
 
@@ -16,12 +15,10 @@ export const unfinishedMigration: ClusterDetector = (facts) =>
     const next = actions
       ? 'To return to it, without what was written to etcd since, run:'
       : "To return to it, first repair the server's service in the Compose project, and run:";
-    // Servers that a playbook has joined to that etcd would outvote state.db. Their quorum is not worth a warning.
-    const joined = facts.hosts.filter((other) => other !== host && other.isUp('server'));
-    const first = joined.length === 0 ? '' : `Before you do anything else, stop k3s on ${listOf(joined)}. `;
-    const text = `k3s never resumes a migration, but state.db is intact: see ${manualLink(MIGRATION_GUIDE)}. ${first}${next}`;
-    const { fix } = finding(cause, text, ...(actions ?? []), STATUS);
-    return { cause, fix: { ...fix, remedy: remedyOf(...joined.map(stopServer), ...fix.shown) }, hosts: [host.name] };
+    const fix = `k3s never resumes a migration, but state.db is intact: see ${manualLink(MIGRATION_GUIDE)}. ${next}`;
+    // If a playbook has joined other servers to that etcd, they would keep serving it, and be taken for the cluster.
+    const stops = actions ? facts.hosts.filter((other) => other !== host && other.isUp('server')).map(stopServer) : [];
+    return { ...finding(cause, fix, ...stops, ...(actions ?? []), STATUS), hosts: [host.name] };
   });
 
 /** k3s serves no API until it has copied the keys, so a first start that does not respond may still be copying. */

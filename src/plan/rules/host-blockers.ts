@@ -13,7 +13,7 @@ import { advise, inlineCommands } from '../../operations/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, FORCED_APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
-import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
+import { joinsAfterAdoption, keepsOneSurvivor, refillsCluster } from '../../state/adoption.js';
 import { isForeign } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -73,27 +73,25 @@ const checkAdoption: HostCheck = (facts, host) => {
   const { runningRole, desiredRole } = host;
   const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
   if (needsNoRoleChange) return null;
-  // A server that the operator has given up may be replaced at once.
-  const replacesLostServer = desiredRole === 'server' && refillsCluster(facts);
+  // A server that the operator has given up may be replaced at once, or else one of its two survivors demoted.
+  const followsLoss = desiredRole === 'server' ? refillsCluster(facts) : host.isHealthyVoter && keepsOneSurvivor(facts);
   const isLost = (each: HostFacts): boolean => isGivenUp(facts, each);
-  // Without a spare machine, the only valid inventory for two working servers keeps one of them.
-  const { healthyVoters } = facts.members;
-  const keepsOther = healthyVoters.length === 2 && facts.state.desired.cluster.servers.length === 1;
-  const followsLoss = replacesLostServer || (keepsOther && host.isHealthyVoter);
   if (followsLoss && (intent.forceUnreachable || facts.hosts.some(isLost))) return null;
-  return refuseBeforeAdoption(facts, host, replacesLostServer);
+  return refuseBeforeAdoption(facts, host, followsLoss);
 };
 
 /** The refusal of `checkAdoption`, with the first fix that fits the host. */
-function refuseBeforeAdoption(facts: Facts, host: HostFacts, replacesLostServer: boolean): Refusal {
+function refuseBeforeAdoption(facts: Facts, host: HostFacts, followsLoss: boolean): Refusal {
   const { name, runningRole } = host;
   const status = runningRole === null ? 'is not running k3s' : `runs as ${withArticle(runningRole)}`;
   const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
-  if (runningRole !== null && replacesLostServer) {
+  if (runningRole !== null && followsLoss) {
     // The refusal of the dead server says how to declare it lost.
     const dead = listDeadVoters(facts).find(({ desiredRole }) => desiredRole === 'agent');
     if (dead !== undefined) return { ...refuse('adoption', host, cause), causedBy: dead.name };
-    return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, FORCED_APPLY);
+    const loss =
+      runningRole === 'agent' ? `${name} replaces a permanently lost server` : 'a server is permanently lost';
+    return refuse('adoption', host, `${cause} If ${loss}, run:`, FORCED_APPLY);
   }
 
   const fix = adviseSurplusVoter(facts, host) ?? adviseUnjoinedServer(facts, host);

@@ -1,6 +1,7 @@
 // The report of the command `status`: for each cluster a headline, its errors, a table of its hosts, the state of its
 // datastore, the agents that could become servers, and its warnings.
 
+import { manualLink } from '../../messages/manual.js';
 import { withoutNames } from '../../messages/problem.js';
 import type { Relation } from '../../state/cluster-state.js';
 import { MAX_CANDIDATES } from '../../status/candidates.js';
@@ -76,11 +77,19 @@ function buildSection(cluster: ClusterStatus, withSymptoms: boolean): readonly B
   return [
     ...textBlocks([describeCluster(cluster)]),
     ...listBlocks('Errors', errors.map(toItem)),
+    ...lastResortBlocks(cluster),
     ...listBlocks('Symptoms', symptoms.map(toItem)),
     ...readingBlocks(cluster),
     ...listBlocks('Agents as servers', listCandidateItems(candidates)),
     ...listBlocks('Warnings', warnings.map(toItem)),
   ];
+}
+
+/** A rare combination of faults can defeat every fix. The way out needs quorum, and no other run at work. */
+function lastResortBlocks(cluster: ClusterStatus): readonly Block[] {
+  const { quorum, enabled, situation } = cluster;
+  if (describeHealth(cluster) !== 'is unhealthy' || !quorum || !enabled || situation === 'in-progress') return [];
+  return textBlocks([`If no fix helps, see ${manualLink('docs/troubleshooting.md#keep-what-works')}.`]);
 }
 
 function toItem({ code, message, commands, remedy }: StatusProblem): Item {

@@ -1,5 +1,6 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
 import { withArticle } from '../../../fleet/fleet.js';
+import { isOlderThan } from '../../../fleet/k3s-version.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
 import type { Note, Refusal } from '../../../operations/refusal.js';
 import {
@@ -23,10 +24,14 @@ import {
   findUnstartedRelease,
   formatTarget,
   hasUpgradeFailed,
+  isAmong,
+  isHalted,
   listHaltedHosts,
+  listReleases,
   runsNewerVersion,
   runsVersion,
   targetVersionOf,
+  upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { namesOf } from '../../../text/lists.js';
@@ -34,6 +39,8 @@ import { sentence } from '../../../text/sentences.js';
 import {
   adviseGoingBack,
   adviseKeepingRelease,
+  declareAgain,
+  describeApplyAfterEdit,
   describeWayBack,
   findFaultOfHost,
   findServerNeedingRestore,
@@ -96,6 +103,8 @@ export function describeUnfinished(
 
 function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: MaintenanceRequest): RecordAdvice {
   const newTarget = findNewTarget(facts, record);
+  const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
+  if (reverted !== null) return reverted;
   // The release that was to fix the recorded one may have failed too, which leaves the same two choices.
   const isNewTargetHalted = listHaltedHosts(facts).some((host) => formatTarget([host.host]) === newTarget);
   if (newTarget !== null && !isNewTargetHalted) return adviseOnNewTarget(facts, record, newTarget);
@@ -122,6 +131,30 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
   else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, resume(record))}`);
   const remedy = orAbandon(record, record.usesCommand ? MANUAL : remedyOf(resume(record)));
   return { text: sentences.join(' '), remedy };
+}
+
+/**
+ * The recorded upgrade was to fix a release that had failed, and the revert of its commit has declared that release
+ * again. To continue would install it once more. Null in any other situation.
+ */
+function adviseOnRevertedFix(facts: Facts, record: MaintenanceRecord): RecordAdvice | null {
+  const fix = listReleases(record.target).at(-1) ?? '';
+  const host = facts.hosts.find((each) => {
+    const declared = targetVersionOf(each);
+    const isReverted = isOlderThan(declared, fix) && !isAmong(declared, record.target);
+    return isReverted && isHalted(facts, declared) && !runsVersion(each);
+  });
+  // A release that has failed only on an agent can still be the servers' way back from a fix that has failed too.
+  const hasFixFailed = hasUpgradeFailed(facts);
+  if (host === undefined || (hasFixFailed && isAmong(targetVersionOf(host), recordedWayBack(facts).release)))
+    return null;
+  const isMergeEnough = upgradesOnApply(facts) && record.host === null;
+  const run = isMergeEnough ? describeApplyAfterEdit() : `run ${quoteCommands(resume(record))}.`;
+  const next = hasFixFailed
+    ? `go back, ${describeWayBack(facts, record, resume(record))}`
+    : `continue, ${declareAgain(host, fix)}, and ${run}`;
+  const text = `The inventory now declares ${targetVersionOf(host)}, which has failed before. To ${next}`;
+  return { text, remedy: orAbandon(record, MANUAL) };
 }
 
 /** The inventory no longer declares the versions of the recorded upgrade, but `declared`. */

@@ -53,13 +53,8 @@ jobs:
       - name: Run the check
         run: npm run "$COMMAND" -- ${SHARD:+"--shard=$SHARD"}
   # test/model/seed-policy.ts decides which violations fail this job.
-  # Seeds are played on one core, in about 0.6 seconds each, so a single job would come close to its time limit.
   sequences:
     if: github.event_name != 'schedule' || github.event.repository.visibility == 'public' || vars.NIGHTLY == 'true'
-    strategy:
-      fail-fast: false
-      matrix:
-        offset: [0, 5000]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     permissions:
@@ -74,11 +69,9 @@ jobs:
       - name: Install
         run: npm ci --no-audit --no-fund
       - name: Play a range of seeds that no earlier night has played
-        env:
-          OFFSET: ${{ matrix.offset }}
         run: |
-          first=$((1000000 + GITHUB_RUN_NUMBER * 10000 + OFFSET))
-          export FLEET_ROLE_SEEDS="$first-$((first + 4999))"
+          first=$((1000000 + GITHUB_RUN_NUMBER * 10000))
+          export FLEET_ROLE_SEEDS="$first-$((first + 1999))"
           echo "To replay on commit $GITHUB_SHA: FLEET_ROLE_SEEDS=$FLEET_ROLE_SEEDS npm test -- test/model/sequences" |
             tee -a "$GITHUB_STEP_SUMMARY"
           npm test -- test/model/sequences

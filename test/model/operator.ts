@@ -76,7 +76,7 @@ export async function followAdvice(world: World, { startsWithDrift = false } = {
     world.state = quiesce(world.state);
     const before = operator.situation;
     const { healthy, problems } = await world.status();
-    checkNoFutileApply(world.state, problems);
+    world.judge(checkNoFutileApply, world.state, problems);
     const run = healthy ? await operator.run({ kind: 'apply' }) : null;
     const asleep = problems.filter(({ code }) => code === 'unreachable' || code === 'taken-out');
     const isApplied = run?.succeeded && world.isAdopted && !world.isInMaintenance;
@@ -349,7 +349,7 @@ class Operator {
       if (!isOperable(state, machine) && !needsNoEngine) return false;
       const after = effect(state, machine, role, command);
       if (hasQuorum(state, 0) && !hasQuorum(after, 0) && !/quorum|API/.test(advice.message))
-        throw new Violation('unnamed harm', `the advice ${kind} ${host} costs quorum without a warning`);
+        throw new Violation('lost quorum', `the advice ${kind} ${host} costs quorum without a warning`);
       return this.#change(`${kind} ${host}`, after);
     };
   }
@@ -363,11 +363,11 @@ class Operator {
     const { isStale: wasStale, appliedCommit } = this.#world;
     const outcome = await this.run(command);
     const { succeeded, plan } = outcome;
-    if (wasStale) checkNothingUndone(command, outcome);
+    if (wasStale) this.#world.judge(checkNothingUndone, command, outcome);
     // An action ahead of the command, such as waking a machine, may have failed or have brought a new fault to light.
     // An apply that records its commit has done what it was advised for, even if its upgrade is then refused.
     const hasRecorded = this.#world.appliedCommit !== appliedCommit;
-    if (isFirst && actions[0] === command && !hasRecorded) checkNotRedirected(command, outcome);
+    if (isFirst && actions[0] === command && !hasRecorded) this.#world.judge(checkNotRedirected, command, outcome);
     if (!succeeded && depth < MAX_DEPTH) await this.follow(plan.refusals, depth + 1);
     return succeeded;
   }

@@ -27,11 +27,13 @@ import type { Command, Outcome } from './world.js';
 
 // Judgements from the model's own state. None of them asks fleet-role.
 
+/** The violations that cost a cluster, its data or its API, or that hide such a loss. */
+export const DAMAGE = ['second cluster', 'lost data', 'lost quorum', 'false success', 'lost API'] as const;
+
 export class Violation extends Error {
   readonly kind:
-    | 'false success'
+    | (typeof DAMAGE)[number]
     | 'dead end'
-    | 'second cluster'
     | 'harm'
     | 'unnamed harm'
     | 'needless removal'
@@ -43,6 +45,10 @@ export class Violation extends Error {
   constructor(kind: Violation['kind'], detail: string) {
     super(`${kind}: ${detail}`);
     this.kind = kind;
+  }
+
+  get isDamage(): boolean {
+    return DAMAGE.includes(this.kind);
   }
 }
 
@@ -119,7 +125,7 @@ export function checkNoSecondCluster(before: State, after: State, cause: string)
 /** Throws if the cluster's data was on some machine, and is now on none. A machine that is turned off keeps its disk. */
 export function checkDataKept(before: State, after: State, cause: string): void {
   const holdsData = (state: State) => votersOf(state, 0).some(({ host, id }) => holdsMember(state, host, id));
-  if (holdsData(before) && !holdsData(after)) throw new Violation('harm', `${cause} discards the last datastore`);
+  if (holdsData(before) && !holdsData(after)) throw new Violation('lost data', `${cause} discards the last datastore`);
 }
 
 /** What a step did, and to which machine. */
@@ -134,7 +140,7 @@ export interface Effect {
 export function checkStep({ step: { action }, machine: host, before, after }: Effect, isForced: boolean): void {
   const name = `${action} ${host}`;
   checkNoSecondCluster(before, after, name);
-  if (hasData(before) && !hasData(after)) throw new Violation('harm', `${name} discards the last datastore`);
+  if (hasData(before) && !hasData(after)) throw new Violation('lost data', `${name} discards the last datastore`);
   const { data, join, agent } = machineOf(before, host);
   // A recovery may point hosts at the survivor. The only server has no URL, even while an agent runs beside it.
   const mayChangeUrl = before.former !== undefined || votersOf(before, 0).every((voter) => voter.host === host);
@@ -152,6 +158,12 @@ export function checkStep({ step: { action }, machine: host, before, after }: Ef
     return machine.data?.member === voter.id && !isFenced && (machine.at === 'up' || !isForced);
   });
   if (unfenced.length > voters.length / 2) throw new Violation('second cluster', `${name} leaves a majority unfenced`);
+}
+
+/** With fewer than three voters, every stop of a server is an outage, which the plan announces. */
+export function checkQuorumSpared({ step, machine, before, after }: Effect): void {
+  if (votersOf(before, 0).length > 2 && hasQuorum(before, 0) && !hasQuorum(after, 0))
+    throw new Violation('lost quorum', `${step.action} ${machine} costs quorum`);
 }
 
 /** Throws if a step takes a healthy voter or a working Node out of service, and neither the inventory nor the command names it. */

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { appendFileSync } from 'node:fs';
+import { afterAll, expect, test } from 'vitest';
+import { playSeed } from './play-seed.js';
 import { SeedPolicy } from './seed-policy.js';
-import { playSeed } from './sequences.js';
 
 // Seeds and ranges, separated by commas. `npm run model` plays 1-3000, and the nightly workflow adds a new range.
 const SEEDS = process.env.FLEET_ROLE_SEEDS ?? '1-25';
@@ -14,6 +15,13 @@ const seeds = SEEDS.split(',').flatMap((range) => {
 
 const policy = new SeedPolicy(seeds);
 
+afterAll(() => {
+  if (process.env.FLEET_ROLE_SEEDS === undefined) return;
+  // Vitest hides the console output of a test that passes.
+  process.stdout.write(policy.summarize());
+  if (process.env.GITHUB_STEP_SUMMARY) appendFileSync(process.env.GITHUB_STEP_SUMMARY, `\n${policy.summarize()}`);
+});
+
 test.each(seeds)('seed %i has no violation', { timeout: 120_000 }, async (seed) => {
   const replay = `Replay on this commit with: FLEET_ROLE_SEEDS=${seed} npm test -- test/model/sequences`;
   const play = (shrinks: boolean) =>
@@ -21,13 +29,7 @@ test.each(seeds)('seed %i has no violation', { timeout: 120_000 }, async (seed) 
       throw new Error(`${error.message}\n${error.cause?.message}\n${replay}`, { cause: error });
     });
   const failure = await play(false);
-  const excuse = failure && policy.excuse(seed, failure);
-  if (excuse !== null) {
-    const story = seeds.length === 1 ? failure.story : [replay];
-    // Vitest hides the console output of a test that passes.
-    process.stdout.write(`Seed ${seed}, ${failure.violation.message} (${excuse})\n  ${story.join('\n  ')}\n`);
-    return;
-  }
-  const shown = failure !== null && process.env.FLEET_ROLE_SHRINK !== '0' ? await play(true) : failure;
-  expect(failure?.violation.message, [...(shown?.story ?? []), replay, ''].join('\n')).toBeUndefined();
+  if (failure === null || policy.tolerates(seed, failure)) return;
+  const { violations, story } = process.env.FLEET_ROLE_SHRINK === '0' ? failure : await play(true);
+  expect.fail([violations[0].message, ...story, replay].join('\n'));
 });

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { VERSION } from './clients.js';
 import * as events from './events.js';
 import {
@@ -6,20 +5,36 @@ import {
   hasQuorum,
   isOperable,
   isTiedByPasswordOnly,
-  MIGRATION_FAULTS,
   machineAt,
   machineOf,
   quiesce,
-  reboot,
   type State,
-  start,
   withMachine,
   withTlsSan,
 } from './fleet.js';
+import {
+  ALL_FAULTS,
+  type agentDeath,
+  type commandEvent,
+  DOCKER,
+  type death,
+  type editEvent,
+  type faultEvent,
+  type outage,
+  PROVISIONING,
+  type releaseEvent,
+  type rewind,
+  type Sequence,
+  type slip,
+  type upgrades,
+  type ValueOf,
+  WRONG_ANSWERS,
+  type work,
+  type wrongEvent,
+} from './generator.js';
 import { type Roles, withLost, withRoles } from './history.js';
 import { withVersions } from './maintenance.js';
-import { followAdvice } from './operator.js';
-import { hasData, serverDefect, Violation } from './oracles.js';
+import { hasData, serverDefect } from './oracles.js';
 import { killedAt } from './recover.js';
 import { fleetOf, nameOf } from './run.js';
 import { killedInRollback } from './support.js';
@@ -28,219 +43,13 @@ import * as wrong from './wrong-hosts.js';
 
 // Random sequences of faults, edits and commands, after which an operator follows fleet-role's advice.
 
-/** Each host's role: S for server, A for agent, - for a machine outside the inventory. */
-const FLEETS = ['SSSA-', 'SSSAA-', 'SAA-', 'SSSSSA-'];
 const SNAPSHOT = 'nightly';
-const FIRST_RELEASE = 'v1.34.7+k3s1';
+export const FIRST_RELEASE = 'v1.34.7+k3s1';
 
-type Fault = (state: State, name: string, inventory: events.Inventory) => State;
-
-const FAULTS = {
-  'is cut off': (state, name) => withMachine(state, name, { at: 'cut' }),
-  dies: events.powerOff,
-  reboots: reboot,
-  'is stopped': (state, name) => events.stop(state, name),
-  'loses its datastore': events.loseDatastore,
-  'crashes as a server': (state, name) => events.crashLoop(state, name, 'server'),
-  'crashes as an agent': (state, name) => events.crashLoop(state, name, 'agent'),
-} satisfies Record<string, Fault>;
-
-/** These happen only between runs. */
-const MISTAKES = {
-  'has its server started': (state, name) => start(state, name, 'server'),
-  'has an old state.db': (state, name) => {
-    const { data, server } = machineOf(state, name);
-    return data === null && server !== 'runs' ? events.leftoverSqlite(state, name) : state;
-  },
-} satisfies Record<string, Fault>;
-
-/** These apply only under systemd. */
-const PROVISIONING = {
-  'is wiped': events.wipe,
-  'gets reset.yml': events.uninstall,
-  'gets the installer without a URL': events.straySqlite,
-  'gets site.yml': (state, name, inventory) => events.playbook(state, inventory, [name]),
-  'and all others get site.yml': (state, _name, inventory) => events.playbook(state, inventory),
-} satisfies Record<string, Fault>;
-
-/** These apply only to containers, and happen only between runs. */
-const DOCKER = {
-  'gets compose down': events.composeDown,
-  'has its engine stopped': events.stopEngine,
-  'has its engine hang': events.hangEngine,
-} satisfies Record<string, Fault>;
-
-const ALL_FAULTS = { ...FAULTS, ...MISTAKES, ...PROVISIONING, ...DOCKER };
-
-/** Faults after which a host's answers are wrong. These happen only between runs. */
-const WRONG_ANSWERS = {
-  'gets the hostname of OTHER': ({ state }, name, other) => wrong.cloneHostname(state, name, other),
-  'is renamed': ({ state }, name) => wrong.rename(state, name),
-  'exchanges its address with OTHER': ({ state }, name, other) => wrong.exchangeAddresses(state, name, other),
-  'is restored from an old image': ({ state, image }, name) => wrong.restoreImage(state, name, image),
-  'has the files of another cluster': ({ state }, name) => wrong.leaveForeignFiles(state, name, true),
-  'has a record without an identity': ({ state }, name) => wrong.leaveForeignFiles(state, name, false),
-  'has the marker of another cluster': ({ state }, name) => wrong.leaveForeignMarker(state, name),
-  'has the record of a restore drill': ({ state, inventory }, name) =>
-    wrong.restoreDrill(state, name, inventory, false),
-  'still runs a restore drill': ({ state, inventory }, name) => wrong.restoreDrill(state, name, inventory, true),
-} satisfies Record<string, (world: World, name: string, other: string) => State>;
-
-const keyOf = <T extends object>(table: T) => fc.constantFrom(...(Object.keys(table) as (keyof T)[]));
-/** An index into whichever hosts qualify at the time, so that every shortened sequence is valid too. */
-const choice = fc.nat(29);
 const pick = (names: readonly string[], index: number): string => names[index % names.length] ?? '';
 
-const faultEvent = fc.record({ fault: keyOf(ALL_FAULTS), host: choice });
-const wrongEvent = fc.record({ wrong: keyOf(WRONG_ANSWERS), host: choice, other: choice });
-const returnEvent = fc.record({ returns: choice });
-const editEvent = fc.record({
-  edit: fc.constantFrom('swap', 'replace', 'grow', 'shrink', 'add agent', 'remove agent', 'revert', 'declare lost'),
-  host: choice,
-  other: choice,
-});
-const commandEvent = fc.record({
-  command: fc.constantFrom(
-    'apply',
-    'push',
-    'push',
-    'push',
-    'rejoin',
-    'recover',
-    'recover',
-    'abandon',
-    'restart',
-    'drift',
-  ),
-  host: choice,
-  isForced: fc.boolean(),
-  trouble: fc.constantFrom('none', 'none', 'kill', 'kill', 'fail', 'lost', 'fault'),
-  step: fc.nat(24),
-  fault: keyOf(FAULTS),
-});
-/** Independent faults rarely cost quorum, so some sequences lose a majority at once and attempt a recovery. */
-const outage = fc.record({
-  before: fc.nat(3),
-  faults: fc.array(fc.constantFrom('dies', 'is cut off', 'loses its datastore', 'is wiped'), {
-    minLength: 3,
-    maxLength: 3,
-  }),
-  recovery: commandEvent,
-});
-/** The operator takes a host out before one event, works on it, and may try to return it before a later one. */
-const work = fc.record({
-  before: fc.constantFrom(0, 0, 0, 1, 2, 4),
-  lasts: fc.nat(5),
-  effect: fc.constantFrom(
-    null,
-    null,
-    'is cut off',
-    'is stopped',
-    'reboots',
-    'dies',
-    'is wiped',
-    'has its engine stopped',
-  ),
-  run: commandEvent,
-});
-/** An everyday mistake of the operator, or a busy API server, before one event or after the last. */
-const slip = fc.record({
-  before: fc.constantFrom(0, 1, 2, 4, null, null, null),
-  kind: fc.constantFrom('stale clone', 'old branch', 'amended commit', 'early revert', 'slow probe'),
-  /** Most slips matter only next to a change, so the operator first makes and applies this one. */
-  change: fc.option(fc.record({ edit: editEvent, run: commandEvent }), { freq: 4 }),
-  host: choice,
-  isBrief: fc.boolean(),
-});
-/**
- * A server dies, and something still answers SSH at its address. That happens before one event, or once the operator has
- * repaired everything else. Only then does another machine accept the login, because in the middle of other faults, it
- * could not be told from the server after a new installation.
- */
-const death = fc.record({
-  before: fc.constantFrom(0, 1, 3, null, null, null),
-  kind: fc.constantFrom('its own fault', 'its own fault', 'other host key', 'stranger', 'an agent'),
-  host: choice,
-  /** The operator may replace the server without asking, in a run that meets trouble. */
-  move: fc.option(commandEvent, { freq: 2 }),
-});
-/**
- * An agent fails for good, and its address still answers SSH: before one event, or once everything else is repaired.
- * A stranger that accepts the login is left out, because it could not be told from the agent after a new installation.
- */
-const agentDeath = fc.record({
-  before: fc.constantFrom(0, 1, 3, null, null, null),
-  kind: fc.constantFrom('its own fault', 'its own fault', 'other host key'),
-  host: choice,
-  /** The operator may delete the agent from the inventory without asking, in a run that meets trouble. */
-  removal: fc.option(commandEvent, { freq: 2 }),
-});
-/** The operator restores the snapshot from the sequence's start, before one event or once everything is repaired. */
-const rewind = fc.record({ before: fc.constantFrom(0, 1, 2, 4, null, null), run: commandEvent });
-/** A bot raises the version. `run` is null if GitHub drops the pending job, because a newer one enters its group. */
-const releaseEvent = fc.record({
-  release: fc.constantFrom('patch', 'patch', 'minor', 'minor', 'revert'),
-  crashes: fc.constantFrom(null, null, null, null, 'every node', 'agents'),
-  run: fc.option(commandEvent, { freq: 6 }),
-});
-const upgradeEvent = fc.oneof(
-  { arbitrary: releaseEvent, weight: 8 },
-  {
-    arbitrary: fc.record({ fault: fc.constantFrom('is cut off', 'is cut off', 'dies', 'is stopped'), host: choice }),
-    weight: 3,
-  },
-  { arbitrary: returnEvent, weight: 2 },
-  { arbitrary: editEvent, weight: 3 },
-  { arbitrary: fc.record({ form: fc.constantFrom('upgrade', 'one host', 'abandon'), run: commandEvent }), weight: 3 },
-);
-/**
- * An upgrade begins only in a healthy cluster, which independent events rarely leave. So a fleet with
- * `fleet_role_upgrade` gets its releases in a row, among everyday events: before one event, or once it is repaired.
- */
-const upgrades = fc.record({
-  before: fc.constantFrom(0, 0, 2, null, null, null),
-  events: fc.array(upgradeEvent, { minLength: 1, maxLength: 7, size: 'max' }),
-});
-const sequence = fc.record({
-  events: fc.array(
-    fc.oneof(
-      { arbitrary: faultEvent, weight: 7 },
-      { arbitrary: editEvent, weight: 5 },
-      { arbitrary: commandEvent, weight: 7 },
-      { arbitrary: returnEvent, weight: 1 },
-      { arbitrary: wrongEvent, weight: 4 },
-    ),
-    { minLength: 1, maxLength: 10, size: 'max' },
-  ),
-  roles: fc.constantFrom(...FLEETS),
-  systemd: fc.constantFrom(true, true, false),
-  sqlite: fc.boolean(),
-  virtual: fc.constantFrom(false, false, false, false, true),
-  guarded: fc.constantFrom(true, true, false),
-  adopted: fc.constantFrom(true, true, false),
-  outage: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 3 }, outage),
-  aliases: fc.constantFrom(false, false, true),
-  mesh: fc.constantFrom(false, false, true),
-  work: fc.oneof({ withCrossShrink: true }, fc.constant([]), fc.array(work, { minLength: 1, maxLength: 3 })),
-  slips: fc.array(slip, { maxLength: 2 }),
-  startsWithDrift: fc.boolean(),
-  death: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 1 }, death),
-  rewind: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, rewind),
-  upgrades: fc.oneof({ withCrossShrink: true }, fc.constant(null), { arbitrary: upgrades, weight: 2 }),
-  agentDeath: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, agentDeath),
-  /** Only on SQLite: its first migration fails, and the operator grows the cluster before one event or at the end. */
-  migration: fc.option(
-    fc.record({
-      fault: fc.constantFrom(...MIGRATION_FAULTS),
-      before: fc.constantFrom(0, 0, 2, null),
-      run: commandEvent,
-    }),
-    { freq: 4 },
-  ),
-});
-
-type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
-type Sequence = ValueOf<typeof sequence>;
+/** What the operator does once a fleet is broken. */
+type Repair = () => Promise<void>;
 
 /**
  * A healthy fleet. Under systemd, the machines outside the inventory have no k3s. Without `guarded`, server
@@ -466,7 +275,7 @@ function killServer(world: World, { kind, host, before }: ValueOf<typeof death>)
 }
 
 /** The server is replaced, and returns as an agent once it has been repaired. */
-async function replaceAndRepair(world: World, event: ValueOf<typeof death>, options: object): Promise<void> {
+async function replaceAndRepair(world: World, event: ValueOf<typeof death>, repair: Repair): Promise<void> {
   const [spare] = world.inventory.agents.filter((name) => hasKubelet(world.state, name));
   const name = spare === undefined ? null : killServer(world, event);
   if (name === null) return;
@@ -479,10 +288,10 @@ async function replaceAndRepair(world: World, event: ValueOf<typeof death>, opti
     }
     await runCommand(world, { ...event.move, command: 'push', trouble: event.move.isForced ? 'kill' : 'fail' });
   }
-  await followAdvice(world, options);
+  await repair();
   world.story.push(`! ${name} is repaired`);
   world.state = events.reconnect(world.state, name);
-  await followAdvice(world, options);
+  await repair();
 }
 
 async function declareRelease(world: World, { release, crashes }: ValueOf<typeof releaseEvent>): Promise<void> {
@@ -553,67 +362,40 @@ async function playEvent(world: World, event: Sequence['events'][number]): Promi
   world.state = quiesce(world.state);
 }
 
-export interface Failure {
-  readonly violation: Violation;
-  readonly story: readonly string[];
-}
-
-async function play({ roles, events: list, ...options }: Sequence): Promise<Failure | null> {
-  const world = worldOf(roles, { ...options, version: options.upgrades ? FIRST_RELEASE : undefined });
+/** Plays the events up to the first repair. */
+export async function breakFleet(world: World, { events: list, ...options }: Sequence): Promise<void> {
   world.saveSnapshot(SNAPSHOT);
-  try {
-    for (const [index, event] of list.entries()) {
-      if (index === options.migration?.before) await failMigration(world, options.migration);
-      if (index === options.upgrades?.before) await playUpgrades(world, options.upgrades);
-      if (index === options.death?.before) killServer(world, options.death);
-      if (index === options.agentDeath?.before) await killAgent(world, options.agentDeath);
-      for (const each of options.slips) if (each.before === index) await makeSlip(world, each);
-      for (const each of options.work) await doWork(world, each, index);
-      if (index === options.rewind?.before) await runRewind(world, options.rewind);
-      if (index === options.outage?.before) await loseMajority(world, options.outage);
-      await playEvent(world, event);
-    }
-    for (const each of options.slips) if (each.before === null) await makeSlip(world, each);
-    world.story.push('The operator follows the advice.');
-    await followAdvice(world, options);
-    if (options.migration?.before === null) {
-      await failMigration(world, options.migration);
-      await followAdvice(world, options);
-    }
-    if (options.rewind?.before === null) {
-      await runRewind(world, options.rewind);
-      await followAdvice(world, options);
-    }
-    if (options.upgrades?.before === null) {
-      await playUpgrades(world, options.upgrades);
-      await followAdvice(world, options);
-    }
-    if (options.death?.before === null) await replaceAndRepair(world, options.death, options);
-    if (options.agentDeath?.before === null) {
-      await killAgent(world, options.agentDeath);
-      await followAdvice(world, options);
-    }
-    return null;
-  } catch (error) {
-    if (error instanceof Violation) return { violation: error, story: world.story };
-    throw new Error(world.story.join('\n'), { cause: error });
+  for (const [index, event] of list.entries()) {
+    if (index === options.migration?.before) await failMigration(world, options.migration);
+    if (index === options.upgrades?.before) await playUpgrades(world, options.upgrades);
+    if (index === options.death?.before) killServer(world, options.death);
+    if (index === options.agentDeath?.before) await killAgent(world, options.agentDeath);
+    for (const each of options.slips) if (each.before === index) await makeSlip(world, each);
+    for (const each of options.work) await doWork(world, each, index);
+    if (index === options.rewind?.before) await runRewind(world, options.rewind);
+    if (index === options.outage?.before) await loseMajority(world, options.outage);
+    await playEvent(world, event);
   }
+  for (const each of options.slips) if (each.before === null) await makeSlip(world, each);
 }
 
-/** Plays the sequence of a seed. With `shrinks`, a failure is reduced to a short sequence that fails in the same way. */
-export async function playSeed(seed: number, shrinks = true): Promise<Failure | null> {
-  let shortest: Failure | null = null;
-  // Shrinking can take minutes, and a test that times out would not show its violation.
-  const deadline = Date.now() + 60_000;
-  const signature = ({ violation }: Failure) => violation.message.replace(/n\d|(?<=^dead end[^,]*),.*/g, '');
-  const holds = fc.asyncProperty(sequence, async (each) => {
-    if (shortest !== null && Date.now() > deadline) return true;
-    const failure = await play(each);
-    if (failure === null || signature(failure) !== signature(shortest ?? failure)) return true;
-    shortest = failure;
-    return false;
-  });
-  const { failed, errorInstance } = await fc.check(holds, { seed, numRuns: 1, unbiased: true, endOnFailure: !shrinks });
-  if (failed && shortest === null) throw errorInstance;
-  return shortest;
+/** Plays the events that need a repaired fleet, and repairs it after each. */
+export async function breakAgain(world: World, options: Sequence, repair: Repair): Promise<void> {
+  if (options.migration?.before === null) {
+    await failMigration(world, options.migration);
+    await repair();
+  }
+  if (options.rewind?.before === null) {
+    await runRewind(world, options.rewind);
+    await repair();
+  }
+  if (options.upgrades?.before === null) {
+    await playUpgrades(world, options.upgrades);
+    await repair();
+  }
+  if (options.death?.before === null) await replaceAndRepair(world, options.death, repair);
+  if (options.agentDeath?.before === null) {
+    await killAgent(world, options.agentDeath);
+    await repair();
+  }
 }

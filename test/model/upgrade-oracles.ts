@@ -37,7 +37,7 @@ export function checkInstallation({ step, machine, before }: Effect, isUnattende
   if (step.action !== 'restart-service' || step.version === undefined) return;
   const costsQuorum =
     votersOf(before, 0).length > 2 && hasQuorum(before, 0) && !hasQuorum(powerOff(before, machine), 0);
-  if (costsQuorum && !meetsFault) throw new Violation('harm', `the upgrade of ${machine} costs quorum`);
+  if (costsQuorum && !meetsFault) throw new Violation('lost quorum', `the upgrade of ${machine} costs quorum`);
   if (!isUnattended) return;
   if (rankOf(step.version) < rankOf(runningOn(before, machine)) && hasKubelet(before, machine))
     throw new Violation('harm', `an apply downgrades ${machine}`);
@@ -63,7 +63,7 @@ export function checkNoMinorRollback({ step, machine, before }: Effect, inventor
   if (step.action !== 'restart-service' || step.role !== 'server' || step.version === undefined) return;
   const isOlder = formatOf(step.version) < formatOf(k3sOf(machineOf(before, machine)).installed);
   if (isOlder && (step.version !== declaredFor(inventory, step.host) || !hasQuorum(before, 0)))
-    throw new Violation('harm', `${machine} goes back from a minor release that may have opened its datastore`);
+    throw new Violation('lost data', `${machine} goes back from a minor release that may have opened its datastore`);
 }
 
 /** Throws if a message names a backup, and an older minor release to go back to than the one that has written it. */
@@ -71,7 +71,7 @@ export function checkAdvisedBackup(message: string, snapshotAt: (path: string) =
   const written = snapshotAt(/\bn\d:(\/[\w/-]+)/.exec(message)?.[1] ?? '')?.release;
   const advised = /(?:go back to|put|[Dd]eclare) (v1\.\S+\d)(?! again for)(?: by| back| again)/.exec(message)?.[1];
   if (written !== undefined && advised !== undefined && formatOf(written) > formatOf(advised))
-    throw new Violation('harm', `the advised backup cannot be read by the advised release: ${message}`);
+    throw new Violation('lost data', `the advised backup cannot be read by the advised release: ${message}`);
 }
 
 /** A backup is new for a release if it was saved while that was declared, and no server has got another one since. */

@@ -29,6 +29,7 @@ import {
   checkChangesReported,
   checkNamed,
   checkNotSelfAdvised,
+  checkQuorumSpared,
   checkReplaceable,
   checkReports,
   checkServersKept,
@@ -81,6 +82,8 @@ export class World {
   lastRun: { readonly plan: ClusterPlan; readonly state: State; readonly head: string } | null = null;
   /** The readiness probe that times out in the next command. */
   slow: Hooks['slow'];
+  /** If this is set, a violation that does no damage is added to it instead of being thrown. */
+  violations: Violation[] | undefined;
   #configMap: Backend['configMap'];
   readonly #snapshots: Snapshots = new Map();
   readonly #backups = new Backups();
@@ -93,6 +96,21 @@ export class World {
     this.image = state;
     this.history = new History(inventory);
     this.#configMap = { commit: this.history.head, repository: INTENT.repository };
+  }
+
+  judge<Args extends unknown[]>(oracle: (...args: Args) => void, ...args: Args): void {
+    try {
+      oracle(...args);
+    } catch (error) {
+      this.record(error);
+    }
+  }
+
+  /** Throws the error, unless it is a violation after which the sequence may go on. */
+  record(error: unknown): void {
+    if (!(error instanceof Violation) || error.isDamage || this.violations === undefined) throw error;
+    this.story.push(`? ${error.message}`);
+    this.violations.push(error);
   }
 
   /** As before the first apply. */
@@ -131,6 +149,12 @@ export class World {
   /** A restart has begun, and has been neither finished nor abandoned. */
   get isInMaintenance(): boolean {
     return this.#configMap?.maintenance !== undefined;
+  }
+
+  /** The command that gives up the unfinished restart or upgrade, if there is one. */
+  get abandon(): Command | undefined {
+    const { mode, host } = JSON.parse(this.#configMap?.maintenance ?? '{}');
+    return mode && { kind: 'maintenance', mode, ...(host && { host }), abandon: true };
   }
 
   /** What the operator's clone declares. */
@@ -232,27 +256,29 @@ export class World {
       ...(log.length > 0 ? [`    ${log.join(', ')}`] : []),
       ...(signal.aborted ? [] : failures).map((each) => `    failed ${stepOf(each)?.action ?? 'run'}: ${each.reason}`),
     );
+    const judge = this.judge.bind(this);
     for (const effect of trace.filter((each) => hasData(each.before))) {
-      checkStep(effect, command.forceUnreachable === true);
-      checkTakenOut(effect, start, command);
+      judge(checkStep, effect, command.forceUnreachable === true);
+      if (mode !== 'recover' && !options.beforeStep) judge(checkQuorumSpared, effect);
+      judge(checkTakenOut, effect, start, command);
       const followsApply = !firstPass.includes(effect);
-      checkNamed(effect, start, this.inventory, followsApply ? UPGRADE : command);
+      judge(checkNamed, effect, start, this.inventory, followsApply ? UPGRADE : command);
       if (this.inventory.version !== undefined) {
-        checkSkew(effect, this.inventory);
-        checkNoMinorRollback(effect, this.inventory);
-        if (isComparable) checkRolledBack(effect, start, this.state);
-        checkInstallation(effect, followsApply, options.beforeStep !== undefined);
-        this.#backups.check(effect, this.inventory);
+        judge(checkSkew, effect, this.inventory);
+        judge(checkNoMinorRollback, effect, this.inventory);
+        if (isComparable) judge(checkRolledBack, effect, start, this.state);
+        judge(checkInstallation, effect, followsApply, options.beforeStep !== undefined);
+        judge(() => this.#backups.check(effect, this.inventory));
       }
-      if (slow?.lasts === Infinity && mode !== 'recover') checkSpared(effect, start, slow.machine);
+      if (slow?.lasts === Infinity && mode !== 'recover') judge(checkSpared, effect, start, slow.machine);
     }
     this.#checkBackups(
       [...plan.refusals, ...plan.notes].map(({ message }) => message),
       plan.failedUpgrade?.choices,
     );
-    if (mode === 'apply' && hasData(start)) checkReplaceable(trace, start, this.inventory, plan);
-    checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
-    if (dryRun !== null) checkAnnounced(dryRun, firstPass);
+    if (mode === 'apply' && hasData(start)) judge(checkReplaceable, trace, start, this.inventory, plan);
+    judge(checkReports, mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
+    if (dryRun !== null) judge(checkAnnounced, dryRun, firstPass);
     if (exitCode === 0 && upgrades && !options.beforeStep)
       this.#requireNone(
         mode,
@@ -263,14 +289,15 @@ export class World {
     if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan, before));
     const outcome = { ...applied, succeeded: exitCode === 0, effects: trace };
     if (!signal.aborted)
-      checkChangesReported(mode, dryRun, { ...outcome, plan: plan.parts?.apply ?? plan, effects: firstPass });
-    if (recovery.rewinds && !options.inject && !options.beforeStep) checkServersKept(start, this.state);
-    checkNotSelfAdvised(command, outcome);
+      judge(checkChangesReported, mode, dryRun, { ...outcome, plan: plan.parts?.apply ?? plan, effects: firstPass });
+    if (recovery.rewinds && !options.inject && !options.beforeStep) judge(checkServersKept, start, this.state);
+    judge(checkNotSelfAdvised, command, outcome);
     return outcome;
   }
 
   #checkBackups(messages: readonly string[], choices: readonly string[] = []): void {
-    for (const message of [...messages, ...choices]) checkAdvisedBackup(message, (path) => this.snapshotAt(path));
+    for (const message of [...messages, ...choices])
+      this.judge(checkAdvisedBackup, message, (path) => this.snapshotAt(path));
   }
 
   /** A rejoin and a recovery answer for their host and for the members, and the other commands for the whole inventory. */

@@ -17,7 +17,7 @@ function commandsOnScreen(screen: string): readonly string[] {
 
 function commandsOnPage(page: string): readonly string[] {
   const commands: string[] = [];
-  marked.walkTokens(marked.lexer(page), (token) => {
+  void marked.walkTokens(marked.lexer(page), (token) => {
     if (token.type === 'codespan' && INLINE_COMMAND.test(token.text)) commands.push(token.text);
     if (token.type !== 'code') return;
     if (['sh', 'bash', 'zsh', 'shell'].includes(token.lang)) commands.push(token.text);

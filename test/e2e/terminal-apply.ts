@@ -20,7 +20,11 @@ const guardsOn = (fleet: Fleet, name: string) =>
 export async function withSudoPassword(fleet: Fleet, work: () => Promise<void>): Promise<void> {
   const onAll = (script: string) => Promise.all([...fleet.machines.values()].map((machine) => machine.run(script)));
   await onAll('mv /etc/sudoers.d/fleet /root/sudoers');
-  await work().finally(() => onAll('mv /root/sudoers /etc/sudoers.d/fleet'));
+  try {
+    await work();
+  } finally {
+    await onAll('mv /root/sudoers /etc/sudoers.d/fleet');
+  }
 }
 
 export async function setUp(fleet: Fleet, user: Workstation): Promise<void> {

@@ -70,7 +70,7 @@ describe('the cluster lock', () => {
     const first = await take('run 1');
     const second = acquire('run 2');
     let isAcquired = false;
-    second.then(() => {
+    void second.then(() => {
       isAcquired = true;
     });
     await seconds(900);

@@ -29,7 +29,7 @@ export async function runAgent(startNode) {
   useApiToken(apiToken);
   issueAgentCertificate(() => useApiToken('expired'));
   balancer.listen();
-  every(TIMES.heartbeat, () => balancer.refresh());
+  void every(TIMES.heartbeat, () => balancer.refresh());
   await startNode();
 }
 

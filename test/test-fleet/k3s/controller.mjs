@@ -21,7 +21,7 @@ const annotate = (name, annotations) => patchMetadata(name, { annotations });
 
 /** Resolves once this server's Node has its role labels. `member` is the etcd member name, or null on SQLite. */
 export async function startControllers(member) {
-  every(TIMES.controllerTick, async () => {
+  void every(TIMES.controllerTick, async () => {
     if (!(await holdsLease())) return;
     const nodes = await api.list(api.NODES);
     for (const { metadata } of nodes) {
@@ -33,7 +33,7 @@ export async function startControllers(member) {
     if (!HAS_WORKLOADS) await monitorHollowNodes(nodes);
   });
   await retry('the Node of this server', () => syncOwnMetadata(member));
-  everyHeartbeat(() => syncOwnMetadata(member));
+  void everyHeartbeat(() => syncOwnMetadata(member));
 }
 
 async function syncOwnMetadata(member) {

@@ -147,7 +147,7 @@ export function startEtcd(peers = []) {
 /** Counts etcd's own reports instead of time, so that a busy or paused machine does not end k3s. */
 export function exitWithoutQuorum() {
   let reports = 0;
-  every(TIMES.conditionTick, async () => {
+  void every(TIMES.conditionTick, async () => {
     if (hasTombstone()) return;
     reports = (await recentStatus()).leader === undefined ? reports + 1 : 0;
     if (reports * TIMES.conditionTick > TIMES.leaderless) fatal('leaderelection lost for k3s');

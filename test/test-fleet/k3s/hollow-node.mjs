@@ -10,7 +10,7 @@ const LEASES = api.leasesIn('kube-node-lease');
 /** Registers the Node and keeps it Ready. Like a kubelet, it does not recreate a deleted Node until it restarts. */
 export async function startHollowNode() {
   await retry('node registration', register);
-  everyHeartbeat(async () => {
+  void everyHeartbeat(async () => {
     const node = await api.get(`${api.NODES}/${NODE}`);
     if (node === null) return;
     const lease = { metadata: { name: NODE }, spec: { holderIdentity: NODE, renewTime: api.microTime() } };

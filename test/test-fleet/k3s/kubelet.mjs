@@ -35,5 +35,5 @@ export async function startKubelet() {
   };
   // In its rootless mode the kubelet needs neither the kernel log nor writable kernel settings.
   superviseProgram('kubelet', flags, ['unshare', '--user', '--map-root-user', 'env', `PATH=${KUBELET_PATH}`]);
-  every(TIMES.controllerTick, provisionVolumes);
+  void every(TIMES.controllerTick, provisionVolumes);
 }

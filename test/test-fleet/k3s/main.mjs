@@ -17,7 +17,7 @@ async function runNode(run) {
   startVpn();
   for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, shutDown);
   await run(HAS_WORKLOADS ? startKubelet : startHollowNode);
-  publishNodeConfig();
+  void publishNodeConfig();
   if (!HAS_WORKLOADS) addPodInterfaces();
   log(`k3s ${command === 'agent' ? 'agent ' : ''}is up and running`);
   if (process.env.NOTIFY_SOCKET) spawn('systemd-notify', ['--ready'], { stdio: 'inherit' });

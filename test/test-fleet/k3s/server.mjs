@@ -70,7 +70,7 @@ export async function runServer(startNode) {
   bootstrap.writeTokenFiles(server.token);
   bootstrap.writeAgentTokenFile(server);
   if (hasEtcd) await retry('etcd', checkMembership);
-  if (hasEtcd) every(TIMES.learnerTick, manageLearners);
+  if (hasEtcd) void every(TIMES.learnerTick, manageLearners);
   if (isOn('disable-apiserver')) return;
 
   if (mode === 'join') await sleep(TIMES.apiDelay);
@@ -78,7 +78,7 @@ export async function runServer(startNode) {
   await startControlPlane(hasEtcd ? LOCAL_GRPC : KINE_URL, server.apiToken);
   server.isApiReady = true;
   if (hasEtcd) exitWithoutQuorum();
-  every(TIMES.namesTick, shareNames);
+  void every(TIMES.namesTick, shareNames);
   if (wasReset) await retry('the deletion of the node password', () => deletePassword(NODE));
   // Unlike an agent, a server starts even with a wrong node password.
   const isVerified = await retry('the node password', () => verifyPassword(NODE, nodePassword()));
@@ -86,7 +86,7 @@ export async function runServer(startNode) {
   await startNode();
   if (HAS_WORKLOADS) await retry('the packaged manifests', applyPackagedManifests);
   await startControllers(hasEtcd ? memberName() : null);
-  if (hasEtcd) every(TIMES.conditionTick, updateVoterConditions);
+  if (hasEtcd) void every(TIMES.conditionTick, updateVoterConditions);
 }
 
 function loadTokens() {

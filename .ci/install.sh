@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, etcd, a running Docker Engine,
-# and Kubernetes, act, actionlint, gh and sops from conda-forge (with micromamba).
+# and Kubernetes, act, actionlint, gh and sops from conda-forge (with micromamba). Also raises the inotify limit.
 # Safe to run again: it does only what is missing. Needs root, or sudo without a password.
 set -euo pipefail
 
@@ -117,6 +117,19 @@ start_engine() {
   return 1
 }
 
+# raise_inotify_limit FILE
+# All test machines share root's inotify instances, and each takes up to 16. With Debian's limit of 128, systemd exits
+# in a machine that finds none left. A container may be unable to change the limit, but can still run most tests.
+raise_inotify_limit() {
+  local wanted=1024
+  [ "$(cat "$1" 2>/dev/null || echo 0)" -lt "$wanted" ] || return 0
+  if as_root tee "$1" <<<"$wanted" >/dev/null 2>&1; then
+    say "raised fs.inotify.max_user_instances to $wanted until the next reboot"
+  else
+    say "cannot raise fs.inotify.max_user_instances to $wanted: if test machines fail to boot, raise it on the host"
+  fi
+}
+
 # The tests mount local files into containers. An engine on another machine would mount empty directories instead.
 check_engine() {
   local work image found
@@ -137,6 +150,7 @@ install_packages
 install_conda_packages
 install_compose
 install_etcd
+raise_inotify_limit /proc/sys/fs/inotify/max_user_instances
 start_engine
 check_engine
 as_root mkdir -p /run/sshd

@@ -65,8 +65,6 @@ async function powerOn(): Promise<void> {
   const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
   await Promise.all(LOST.map((name) => fleet.machine(name).start()));
   for (const name of LOST) {
-    // On cgroup v2, a `docker exec` during the boot can keep systemd from delegating the controllers.
-    await fleet.until(`${name} accepts SSH connections`, () => fleet.machine(name).isListening(22));
     await fleet.until(`${name} has booted`, async () => (await fleet.machine(name).try(isUp)).code === 0);
   }
 }

@@ -43,6 +43,7 @@ const CPU_BOUND: Readonly<Record<string, number>> = {
   'reset-container': 15,
   sops: 13,
   'answers-ssh': 9,
+  boot: 7,
   idle: 6,
   // Only in the full suite, and measured with one worker.
   'maintenance-compose': 814,

@@ -277,8 +277,6 @@ export class Fleet {
     if (begins === null) await firstServer;
     await machine.start();
     if (begins === null) return;
-    // On cgroup v2, a `docker exec` during the boot can keep systemd from delegating the controllers.
-    await this.until(`${node.name} accepts SSH connections`, () => machine.isListening(22));
     // A privileged machine also starts units that configure the kernel. If one fails, the boot ends as degraded.
     const state = async () => (await machine.try('systemctl is-system-running --wait')).stdout.trim();
     const booted = async () => ['running', 'degraded'].includes(await state());
@@ -563,7 +561,7 @@ export class Fleet {
 }
 
 /** Creates a network on an unused /24. Returns its name and its first three octets. */
-async function makeNetwork(): Promise<readonly [string, string]> {
+export async function makeNetwork(): Promise<readonly [string, string]> {
   for (let attempt = 0; ; attempt++) {
     const prefix = `10.${randomInt(90, 250)}.${randomInt(1, 250)}`;
     const name = `test-fleet-${prefix}`;
@@ -574,7 +572,8 @@ async function makeNetwork(): Promise<readonly [string, string]> {
   }
 }
 
-async function removeNetwork(name: string): Promise<void> {
+/** Removes a network, and the containers whose names start with its name. */
+export async function removeNetwork(name: string): Promise<void> {
   const ids = (await docker(['ps', '-aq', '--filter', `name=^${name}-`])).trim().split('\n').filter(Boolean);
   if (ids.length > 0) await docker(['rm', '-f', '-v', ...ids]);
   await docker(['network', 'rm', name]);

@@ -2,6 +2,8 @@ import { once } from 'node:events';
 import { chmod, chown, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
 import { type CommandResult, command, tryCommand } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -10,13 +12,26 @@ import { DOMAIN, type Left, SYSTEMD } from './tools/tool.js';
 
 /** In milliseconds. Several fleets may share the CPU. */
 const COMMAND_TIMEOUT = 180_000;
+const BOOT_TIMEOUT = 300_000;
 
 /** Makes the container's own cgroups writable, then starts systemd. */
-const INIT =
-  'for each in /sys/fs/cgroup /sys/fs/cgroup/*; do mount -o remount,bind,rw $each; done 2>/dev/null; exec /sbin/init';
+const INIT = `for each in /sys/fs/cgroup /sys/fs/cgroup/*; do
+  if mountpoint -q $each; then mount -o remount,bind,rw $each; fi
+done
+exec /sbin/init`;
 
 /** The UID of the user `fleet`. */
 const FLEET = 1000;
+
+let securityOptions: Promise<string> | undefined;
+
+/** An engine with AppArmor gives a container a profile that forbids mounts, so systemd could not start in it. */
+async function appArmorOptions(): Promise<readonly string[]> {
+  securityOptions ??= docker(['info', '--format', '{{json .SecurityOptions}}']);
+  const listed: readonly string[] = JSON.parse(await securityOptions) ?? [];
+  const hasAppArmor = listed.some((each) => each.split(',').includes('name=apparmor'));
+  return hasAppArmor ? ['--security-opt=apparmor=unconfined'] : [];
+}
 
 export interface MachineOptions {
   readonly name: string;
@@ -64,6 +79,9 @@ export class Machine {
       `${options.name}.${DOMAIN}`,
       '--cap-add',
       'SYS_ADMIN',
+      ...(await appArmorOptions()),
+      // systemd prints its fatal errors only to the console, so without a terminal `docker logs` would lack them.
+      '--tty',
       '--cgroupns',
       'private',
       '--tmpfs',
@@ -142,8 +160,8 @@ export class Machine {
     return stdout;
   }
 
-  async isListening(port: number): Promise<boolean> {
-    const socket = connect({ host: this.address, port, signal: AbortSignal.timeout(5000) });
+  async isListening(port: number, timeout = 5000): Promise<boolean> {
+    const socket = connect({ host: this.address, port, signal: AbortSignal.timeout(timeout) });
     return once(socket, 'connect')
       .then(
         () => true,
@@ -152,12 +170,29 @@ export class Machine {
       .finally(() => socket.destroy());
   }
 
+  /** Returns once the machine accepts SSH connections. Throws with its console's output as soon as it exits. */
+  async #boot(action: readonly string[]): Promise<void> {
+    await docker([...action, this.container]);
+    const end = Date.now() + BOOT_TIMEOUT;
+    // On cgroup v2, a `docker exec` during the boot can keep systemd from delegating the controllers, so use the port.
+    while (!(await this.isListening(22, 1000))) {
+      const state = JSON.parse(await docker(['inspect', '--format', '{{json .State}}', this.container]));
+      if (!state.Running || Date.now() > end) {
+        const failure = state.Running ? 'did not start sshd in time' : `exited with code ${state.ExitCode}`;
+        const output = await docker(['logs', '--since', state.StartedAt, this.container]);
+        const text = stripVTControlCharacters(output).replaceAll('\r', '');
+        throw new Error(`${this.name} ${failure} while booting. Its console:\n${text}`);
+      }
+      await sleep(500);
+    }
+  }
+
   /** A clean shutdown. */
   stop = () => docker(['stop', '-t', '30', this.container]);
   /** A power failure. */
   kill = () => docker(['kill', this.container]);
-  start = () => docker(['start', this.container]);
-  reboot = () => docker(['restart', '-t', '30', this.container]);
+  start = () => this.#boot(['start']);
+  reboot = () => this.#boot(['restart', '-t', '30']);
   /** A network partition: processes keep running. */
   disconnect = () => docker(['network', 'disconnect', this.#options.network, this.container]);
   connect = () =>

@@ -1,0 +1,61 @@
+import type { Mutation } from './mutate.js';
+
+const recordTest = (name: string) => ({ file: 'test/commands/merge-prediction/state-record.long.test.ts', name });
+
+const REVIEW: readonly Mutation[] = [
+  {
+    name: 'review: an expired check run counts as an apply that has not failed',
+    file: 'src/reconcile/assess/review.ts',
+    from: 'return isDirectPush && !hasRuns;',
+    to: 'return false;',
+    test: recordTest('direct push is not retried'),
+  },
+  {
+    name: 'state record: a plan ignores the halted releases',
+    file: 'src/plan/inputs/offline-assumptions.ts',
+    from: 'haltedUpgrade: halted,',
+    to: '',
+    test: recordTest('red until a manual upgrade'),
+  },
+  {
+    name: 'state record: the revert of a failed release is red',
+    file: 'src/report/verdict.ts',
+    from: 'basis.record.mayBeRepair || report.isDraft',
+    to: 'report.isDraft',
+    test: recordTest('only a manual run can finish'),
+  },
+  {
+    name: 'review: a late index counts as a direct push',
+    file: 'src/github/merged-pull-request.ts',
+    from: 'late ?? { reason, isDirectPush: false }',
+    to: 'late ?? { reason, isDirectPush: true }',
+    test: { file: 'test/github/reviewed-plan.test.ts', name: 'late index.*never listed' },
+  },
+];
+
+const SETUP: readonly Mutation[] = [
+  {
+    name: 'init: a secret is replaced without a question',
+    file: 'src/init/access/grant-access.ts',
+    from: 'await session.questions?.confirm(question, false)',
+    to: 'true',
+    test: { file: 'test/init/access/grant-access.test.ts', name: 'only if the user agrees' },
+  },
+  {
+    name: "init: the variable's key is authorised although the hosts have another",
+    file: 'src/init/access/grant-access.ts',
+    from: 'if (hostsWithOtherKey.length > 0) {',
+    to: 'if (false) {',
+    test: { file: 'test/init/access/grant-access.test.ts', name: 'changes no host' },
+  },
+  {
+    name: 'init: a secret in an unpushed commit is published',
+    file: 'src/init/pull-request/commit.ts',
+    from: 'workflow === null ? [] : listUnpushed(checkout)',
+    to: '[]',
+    test: { file: 'test/inventory-editor/unpublished.long.test.ts', name: 'a later commit has deleted' },
+  },
+];
+
+/** The review of a pull request, the state record and `init`. */
+export const GITHUB_MUTATIONS: readonly Mutation[] = [...REVIEW, ...SETUP];

@@ -1,0 +1,159 @@
+import type { Mutation } from './mutate.js';
+
+const takeOutTest = (name: string) => ({ file: 'test/commands/drain-and-uncordon.long.test.ts', name });
+const podsTest = (name: string) => ({ file: 'test/commands/upgrade-with-pods.long.test.ts', name });
+
+const NODE_RESTARTS: readonly Mutation[] = [
+  {
+    name: 'restarts: a rollout does not verify the node',
+    file: 'src/plan/restart/rollout.ts',
+    from: 'next && asHostPlan(next)',
+    to: 'null',
+    test: { file: 'test/model/restart-and-rollout.test.ts', name: 'returns with another address' },
+  },
+  {
+    name: 'restarts: a rollout may change the version',
+    file: 'src/preflight/scope.ts',
+    from: 'this.has(host, restartsService)',
+    to: 'false',
+    test: { file: 'test/model/restart-and-rollout.test.ts', name: 'the newer image' },
+  },
+  {
+    name: 'restarts: a server probes only its own name before a bootstrap',
+    file: 'src/hosts/compose/server-settings.ts',
+    from: '...serverAddresses, ',
+    to: '',
+    test: { file: 'test/hosts/compose/runtime.test.ts', name: 'still probes the other servers' },
+  },
+  {
+    name: 'rollout: the server of an in-cluster Headscale is restarted',
+    file: 'src/state/host-facts.ts',
+    from: 'this.mayHostHeadscale && isRunningServer',
+    to: 'false && isRunningServer',
+    test: { file: 'test/docs/samples/collection.test.ts', name: 'finish without it, on Macs$' },
+  },
+];
+
+const TAKEN_OUT: readonly Mutation[] = [
+  {
+    name: 'taken out: a second server may stop',
+    file: 'src/plan/rules/drain.ts',
+    from: 'each !== host && each.isMember',
+    to: 'false',
+    test: takeOutTest('no second server stops'),
+  },
+  {
+    name: 'taken out: an apply returns the node to service',
+    file: 'src/plan/restart/node-restart.ts',
+    from: ' && !host.isTakenOut',
+    to: '',
+    test: takeOutTest('through a power cycle'),
+  },
+];
+
+const WORKLOADS: readonly Mutation[] = [
+  {
+    name: 'workloads: DNS is evicted before its replacement is ready',
+    file: 'src/cluster/drain/drain-node.ts',
+    from: 'recorded.ok && hasDns ?',
+    to: 'false ?',
+    test: { file: 'test/cluster/pods/system-pods.test.ts', name: 'only once its replacement' },
+  },
+  {
+    name: 'workloads: a Deployment is not followed',
+    file: 'src/state/pods/baseline.ts',
+    from: 'set?.controller ? workloadKey(pod.namespace, set.controller) : own',
+    to: 'own',
+    test: { file: 'test/cluster/pods/baseline.test.ts', name: 'followed through' },
+  },
+  {
+    name: 'workloads: a missing pod counts as recovered',
+    file: 'src/state/pods/baseline.ts',
+    from: 'Math.max(before, pods.length)',
+    to: 'pods.length',
+    test: { file: 'test/cluster/pods/baseline.test.ts', name: 'while its owner exists' },
+  },
+  {
+    name: 'workloads: placement ignores volumes',
+    file: 'src/state/pods/scheduling.ts',
+    from: 'this.#residents.get(node.name), volumes)',
+    to: 'this.#residents.get(node.name))',
+    test: { file: 'test/preflight/pods/placement.test.ts', name: 'local volume' },
+  },
+  {
+    name: 'drain: a pod that fits no other node is evicted beside a blocked one',
+    file: 'src/cluster/drain/eviction-order.ts',
+    from: 'if (!otherNodes.admits(pod)) return LAST;',
+    to: '',
+    test: { file: 'test/cluster/drain/drain-node.test.ts', name: 'spares a pod that fits no other node' },
+  },
+  {
+    name: 'drain: a blocked pod stays although it would not outlive the restart',
+    file: 'src/cluster/drain/eviction.ts',
+    from: 'this.#mode.keepsBlocked &&',
+    to: '',
+    test: podsTest('a patch upgrade on Macs fails'),
+  },
+];
+
+const UPGRADES: readonly Mutation[] = [
+  {
+    name: 'upgrade: an agent goes ahead of the servers',
+    file: 'src/plan/restart/maintenance/checks.ts',
+    from: '!isOlderThan(version, target)',
+    to: 'true',
+    test: { file: 'test/model/maintenance.test.ts', name: 'an agent ahead of the servers' },
+  },
+  {
+    name: 'upgrade: a crashed agent goes a minor release ahead of the servers',
+    file: 'src/plan/restart/maintenance/failed-node.ts',
+    from: '(minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)',
+    to: 'true',
+    test: { file: 'test/model/upgrades.test.ts', name: 'systemd.*a crashed agent gets no minor release' },
+  },
+  {
+    name: 'upgrade: a server is rolled back from a minor release',
+    file: 'src/plan/restart/maintenance/roll-back.ts',
+    from: 'mayGoBackInPlace(release, version, !host.isOnSqlite)',
+    to: 'true',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'a crashing minor release is not rolled back' },
+  },
+  {
+    name: 'upgrade: an only server goes back from a minor release in an outage',
+    file: 'src/plan/restart/maintenance/repair.ts',
+    from: 'mayGoBackInPlace(installed, version, !host.isOnSqlite)',
+    to: 'true',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'a revert does not take an only server back' },
+  },
+  {
+    name: 'upgrade: a merge spreads a release that has failed in a repair',
+    file: 'src/reconcile/executor/run-record.ts',
+    from: 'failedInRepair ?? failedLater',
+    to: 'failedLater',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'a fix whose workloads fail in the repair' },
+  },
+  {
+    name: 'upgrade: an unreadable backup becomes the way back',
+    file: 'src/reconcile/executor/execute-step.ts',
+    from: '|| canGoBackFromNow(facts)) backups',
+    to: '|| true) backups',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'three failed releases keep the way back' },
+  },
+  {
+    name: 'upgrade: pods stay through a minor release',
+    file: 'src/plan/restart/node-restart.ts',
+    from: 'minorReleaseOf(action.version) === minorReleaseOf(host.nodeVersion)',
+    to: 'true',
+    test: podsTest('a minor upgrade under systemd fails'),
+  },
+  {
+    name: 'upgrade: an apply discards the baseline of workloads that the release has broken',
+    file: 'src/plan/restart/node-restart.ts',
+    from: 'if (findNodeAwaitingWorkloads(facts) === host) return false;',
+    to: '',
+    test: podsTest('no merge takes the release'),
+  },
+];
+
+/** Restarts, upgrades and their drains. */
+export const RESTART_MUTATIONS: readonly Mutation[] = [...NODE_RESTARTS, ...TAKEN_OUT, ...WORKLOADS, ...UPGRADES];

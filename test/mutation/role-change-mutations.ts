@@ -1,0 +1,136 @@
+import type { Mutation } from './mutate.js';
+
+const lostTest = (name: string) => ({ file: 'test/commands/lost-hosts/replace.long.test.ts', name });
+const deadTest = (name: string) => ({ file: 'test/commands/lost-hosts/dead-server.long.test.ts', name });
+const replacementTest = (name: string) => ({ file: 'test/model/replacement.test.ts', name });
+
+const LOST_HOSTS: readonly Mutation[] = [
+  {
+    name: 'lost: etcd is not asked',
+    file: 'src/state/lost-hosts/giving-up.ts',
+    from: "host.memberActivity === 'silent'",
+    to: 'true',
+    test: lostTest('etcd still hears'),
+  },
+  {
+    name: 'lost: a host that could start unguarded is given up',
+    file: 'src/state/lost-hosts/giving-up.ts',
+    from: '!mayStartUnguarded(facts, host)',
+    to: 'true',
+    test: deadTest('without guards'),
+  },
+  {
+    name: 'lost: another machine is taken for the host',
+    file: 'src/state/lost-hosts/unusable-hosts.ts',
+    from: '!isFormerHost && isOtherMachine(candidate)',
+    to: 'false',
+    test: deadTest('stranger.*one merge'),
+  },
+  {
+    name: 'lost: the member is removed before the drain',
+    file: 'src/plan/apply/schedule.ts',
+    from: 'replacement === undefined || replacement.isDrained',
+    to: 'true',
+    test: deadTest('a failed drain'),
+  },
+  {
+    name: 'lost: the member is removed for a faulty replacement',
+    file: 'src/plan/rules/etcd-membership.ts',
+    from: 'if (fault === null) continue;',
+    to: 'continue;',
+    test: replacementTest('read-only disk during its drain'),
+  },
+  {
+    name: 'lost: the member is removed after a step has failed on its replacement',
+    file: 'src/plan/rules/etcd-membership.ts',
+    from: 'facts.state.intent.failedHosts?.includes(replacement.name)',
+    to: 'false',
+    test: replacementTest('a step has failed'),
+  },
+  {
+    name: 'lost: a failed check of the replacement is waived',
+    file: 'src/preflight/repairs.ts',
+    from: '&& !isPendingReplacement(facts, host)',
+    to: '',
+    test: replacementTest('is not waived'),
+  },
+  {
+    name: 'lost: the replacement is not checked after its drain',
+    file: 'src/reconcile/preflight/gate.ts',
+    from: 'blocksAnyOf(fresh, drainedReplacements)',
+    to: 'false',
+    test: replacementTest('fails a check during its drain'),
+  },
+  {
+    name: 'lost: a rollback waits for a replacement',
+    file: 'src/state/lost-hosts/dead-voters.ts',
+    from: "kind !== 'apply' && kind !== 'drift'",
+    to: 'false',
+    test: replacementTest('a rollback removes'),
+  },
+  {
+    name: 'lost: a withdrawn declaration counts',
+    file: 'src/plan/rules/lost-hosts-reverted.ts',
+    from: 'withdrawal === undefined || forceUnreachable',
+    to: 'true',
+    test: lostTest('fleet branch has withdrawn'),
+  },
+  {
+    name: 'lost: a name counts in later edits',
+    file: 'src/fleet/diff/lost-hosts.ts',
+    from: 'base.valid &&',
+    to: 'false &&',
+    test: lostTest('only in the edit'),
+  },
+];
+
+const VOLUMES: readonly Mutation[] = [
+  {
+    name: 'volumes: an older copy is served if there is nothing to copy',
+    file: 'src/hosts/compose/volumes/storage.sh',
+    from: 'mkdir -p "$to" && retire "$to"',
+    to: 'mkdir -p "$to"',
+    test: { file: 'test/hosts/compose/storage.test.ts', name: 'an older copy is set aside' },
+  },
+  {
+    name: 'volumes: the holder file counts after the new role has started',
+    file: 'src/hosts/compose/volumes/owning-role.ts',
+    from: "files.get('role') === ''",
+    to: 'true',
+    test: { file: 'test/hosts/compose/storage.test.ts', name: 'only behind the fence' },
+  },
+  {
+    name: "volumes: a claim's only data is set aside",
+    file: 'src/preflight/volumes.ts',
+    from: 'isDuplicate || claimed.length === 0',
+    to: 'true',
+    test: { file: 'test/reconcile/preflight/volumes.test.ts', name: 'the only copy' },
+  },
+];
+
+const REMOVALS: readonly Mutation[] = [
+  {
+    name: 'turning off: a refusal holds back only its own host',
+    file: 'src/plan/apply/turn-off.ts',
+    from: 'refused.length > 0 ? stop(refused) : runSteps(hostPlans.flatMap(({ steps }) => steps))',
+    to: '{ steps: hostPlans.flatMap(({ steps }) => steps), refused }',
+    test: { file: 'test/commands/refused-runs.long.test.ts', name: 'a sleeping agent, turning off' },
+  },
+  {
+    name: 'rejoin: the member of another machine is removed',
+    file: 'src/plan/rules/etcd-membership.ts',
+    from: '    requireOwnMember,\n',
+    to: '',
+    test: { file: 'test/model/unlisted-servers.test.ts', name: 'is not rejoined in its place' },
+  },
+  {
+    name: 'removal: an agent leaves before its replacement has joined',
+    file: 'src/plan/apply/host-steps.ts',
+    from: 'if (premature !== null) return refuseHost(premature);',
+    to: '',
+    test: { file: 'test/model/added-agents.test.ts', name: 'working agents stay' },
+  },
+];
+
+/** Role changes, removals and rejoins, and turning fleet-role off. */
+export const ROLE_CHANGE_MUTATIONS: readonly Mutation[] = [...LOST_HOSTS, ...VOLUMES, ...REMOVALS];

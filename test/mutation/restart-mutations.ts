@@ -155,5 +155,59 @@ const UPGRADES: readonly Mutation[] = [
   },
 ];
 
+const ROLL_BACK = 'src/plan/restart/maintenance/roll-back.ts';
+const rollbackTest = (name: string) => ({ file: 'test/model/rollback-safeguards.test.ts', name });
+
+const ROLLBACKS: readonly Mutation[] = [
+  {
+    name: 'rollback: a voter that quorum needs is restarted',
+    file: ROLL_BACK,
+    from: 'checkQuorumKept(facts, host)',
+    to: '[]',
+    test: rollbackTest('a voter that quorum needs'),
+  },
+  {
+    name: 'rollback: the previous binary must match the checksum of the failed one',
+    file: 'src/hosts/systemd/runtime.ts',
+    from: "versionsDiffer(version, host.k3sVersion?.text ?? '')",
+    to: 'false',
+    test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'a rollback installs the previous binary' },
+  },
+  {
+    name: 'rollback: its exemption from the checksum covers the declared release too',
+    file: 'src/hosts/systemd/runtime.ts',
+    from: "versionsDiffer(version, host.k3sVersion?.text ?? '')",
+    to: 'true',
+    test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'no other build of the declared release' },
+  },
+  {
+    name: 'rollback: an unverified release ends the record',
+    file: ROLL_BACK,
+    from: '&& isVerified',
+    to: '',
+    test: rollbackTest('an unverified release keeps the way back'),
+  },
+  {
+    name: "rollback: a server's verified release does not end the record",
+    file: ROLL_BACK,
+    from: '.includes(recordedWayBack(facts).release)',
+    to: '.includes(null)',
+    test: rollbackTest('the first server.* ends the upgrade'),
+  },
+  {
+    name: "rollback: an agent's previous release does not end the record",
+    file: ROLL_BACK,
+    from: "isVerified = host.host.role === 'agent'",
+    to: 'isVerified = false',
+    test: rollbackTest('an agent.* ends the upgrade'),
+  },
+];
+
 /** Restarts, upgrades and their drains. */
-export const RESTART_MUTATIONS: readonly Mutation[] = [...NODE_RESTARTS, ...TAKEN_OUT, ...WORKLOADS, ...UPGRADES];
+export const RESTART_MUTATIONS: readonly Mutation[] = [
+  ...NODE_RESTARTS,
+  ...TAKEN_OUT,
+  ...WORKLOADS,
+  ...UPGRADES,
+  ...ROLLBACKS,
+];

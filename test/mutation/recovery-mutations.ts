@@ -131,6 +131,13 @@ const MIGRATION: readonly Mutation[] = [
     to: '',
     test: { file: 'test/model/sqlite.test.ts', name: 'refuses every command' },
   },
+  {
+    name: 'migration: a failed one is not recognised once a playbook has joined other servers',
+    file: 'src/state/etcd/unfinished-migration.ts',
+    from: '{ hosts }: Observation, name: string): boolean {',
+    to: '{ hosts, servers }, name) { if (servers.get(name)?.members.value?.length > 1) return false;',
+    test: { file: 'test/model/incidents/failed-migration.test.ts', name: 'the playbook installs two new servers' },
+  },
 ];
 
 /** Recoveries and restores, and the migration from SQLite to etcd. */

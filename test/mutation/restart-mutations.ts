@@ -201,6 +201,13 @@ const ROLLBACKS: readonly Mutation[] = [
     to: 'isVerified = false',
     test: rollbackTest('an agent.* ends the upgrade'),
   },
+  {
+    name: 'rollback: an older release that crashes stays installed',
+    file: ROLL_BACK,
+    from: '!versionsDiffer(version, release)',
+    to: '!isOlderThan(version, release)',
+    test: { file: 'test/model/incidents/upgrades.test.ts', name: 'a revert from a stalled fix' },
+  },
 ];
 
 /** Restarts, upgrades and their drains. */

@@ -108,7 +108,7 @@ const VOLUMES: readonly Mutation[] = [
   },
 ];
 
-const REMOVALS: readonly Mutation[] = [
+const MEMBERSHIP: readonly Mutation[] = [
   {
     name: 'turning off: a refusal holds back only its own host',
     file: 'src/plan/apply/turn-off.ts',
@@ -130,7 +130,14 @@ const REMOVALS: readonly Mutation[] = [
     to: '',
     test: { file: 'test/model/added-agents.test.ts', name: 'working agents stay' },
   },
+  {
+    name: 'join: a repair waives the version skew of a new member',
+    file: 'src/preflight/hosts.ts',
+    from: 'bindsRepair: true',
+    to: '',
+    test: { file: 'test/model/incidents/upgrades.test.ts', name: 'the promotion of a drained agent' },
+  },
 ];
 
 /** Role changes, removals and rejoins, and turning fleet-role off. */
-export const ROLE_CHANGE_MUTATIONS: readonly Mutation[] = [...LOST_HOSTS, ...VOLUMES, ...REMOVALS];
+export const ROLE_CHANGE_MUTATIONS: readonly Mutation[] = [...LOST_HOSTS, ...VOLUMES, ...MEMBERSHIP];

@@ -15529,6 +15529,8 @@ function unlessCancelled(work, signal) {
 function addDisruptionWarnings(facts, advice) {
     const stops = listStops(facts, advice);
     const sideEffects = [...warnAboutJobs(facts, stops), ...warnAboutHeadscale(stops)];
+    if (advice.shown.some(({ kind }) => kind === 'undo-migration'))
+        return addWarnings(advice, sideEffects);
     const stoppedVoters = stops.filter(stopsActiveVoter).map(({ host }) => host);
     const neededVoter = stoppedVoters.find((host) => isNeededForQuorum(facts, host));
     if (neededVoter === undefined)
@@ -16339,7 +16341,8 @@ const unfinishedMigration = (facts) => listMigratingServers(facts).map((host) =>
         ? 'To return to it, without what was written to etcd since, run:'
         : "To return to it, first repair the server's service in the Compose project, and run:";
     const fix = `k3s never resumes a migration, but state.db is intact: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(MIGRATION_GUIDE)}. ${next}`;
-    return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, fix, ...(actions ?? []), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ), hosts: [host.name] };
+    const stops = actions ? facts.hosts.filter((other) => other !== host && other.isUp('server')).map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .stopServer */ .gG) : [];
+    return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, fix, ...stops, ...(actions ?? []), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ), hosts: [host.name] };
 });
 function mayStillMigrate(facts) {
     return listMigratingServers(facts).some((host) => {
@@ -17813,7 +17816,7 @@ function canApplyChangeRole(facts, host, actualRole) {
     const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.current?.roleFile != null;
     if (isAdopted || facts.members.recoveries.lastReset !== null)
         return true;
-    return actualRole === 'agent' && (host.isMember || host.isOnSqlite || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .refillsCluster */ .Wq)(facts));
+    return (actualRole === 'agent' && (host.isMember || host.isOnSqlite)) || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .makesUpForLoss */ .B5)(facts, host);
 }
 function adviseUnjoinedServer({ members }, host) {
     const hasNotJoined = host.member === 'none' || (members.isSqlite && members.isApiUp);
@@ -39384,7 +39387,7 @@ function findUnfinishedUpgrade(start, now, steps) {
         return null;
     const running = host.isInService ? host.node?.version : null;
     const recorded = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .stateBeforeRestart */ .OG)(start, host);
-    const before = running && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(running, last.version) ? { ...recorded, version: running } : recorded;
+    const before = running && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(running, last.version) ? { ...recorded, version: running } : recorded;
     return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
 function failedBeforeStart(start, now, step) {
@@ -39403,7 +39406,7 @@ function hasReleaseFailed(start, upgrade, failedHosts) {
 }
 function isSafeToRollBack(host, upgrade) {
     const [release, version] = [upgrade.release, upgrade.before.version ?? ''];
-    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(version, release))
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(version, release))
         return false;
     return host.host.role === 'agent' || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(release, version, !host.isOnSqlite);
 }
@@ -39529,18 +39532,20 @@ function catchesUpLater(facts, request, host) {
 /* harmony export */   wR: () => (/* binding */ checkCommandDeadline)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(112);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
 /* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(24136);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35855);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4181);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(69549);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(69549);
 /* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(58766);
 /* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78506);
+
 
 
 
@@ -39593,6 +39598,9 @@ function describeUnfinished(facts, record, request) {
 }
 function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
+    const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
+    if (reverted !== null)
+        return reverted;
     const isNewTargetHalted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTarget */ .P4)([host.host]) === newTarget);
     if (newTarget !== null && !isNewTargetHalted)
         return adviseOnNewTarget(facts, record, newTarget);
@@ -39623,6 +39631,24 @@ function adviseOnRecord(facts, record, request) {
     const remedy = orAbandon(record, record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(resume(record)));
     return { text: sentences.join(' '), remedy };
 }
+function adviseOnRevertedFix(facts, record) {
+    const fix = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
+    const host = facts.hosts.find((each) => {
+        const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(each);
+        const isReverted = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(declared, fix) && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(declared, record.target);
+        return isReverted && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, declared) && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(each);
+    });
+    const hasFixFailed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts);
+    if (host === undefined || (hasFixFailed && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host), (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).release)))
+        return null;
+    const isMergeEnough = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
+    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}.`;
+    const next = hasFixFailed
+        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`
+        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
+    const text = `The inventory now declares ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host)}, which has failed before. To ${next}`;
+    return { text, remedy: orAbandon(record, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
+}
 function adviseOnNewTarget(facts, record, declared) {
     const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
     if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .retargetsRecord */ .X4)(facts, record, record))
@@ -39645,7 +39671,7 @@ function adviseInstallingDeclared(facts, record, lead) {
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const changesRole = failed && role && role !== failed.desiredRole;
-    const edit = changesRole ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .withArticle */ .vJ)(role)} in the inventory` : '';
+    const edit = changesRole ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .withArticle */ .vJ)(role)} in the inventory` : '';
     const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, resume(record), _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO, edit);
     return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : remedy) };
 }
@@ -39686,19 +39712,19 @@ function describeDeferred(record, hosts) {
 function describeUnreachableHosts(record, hosts) {
     const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
         ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
         : `${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
     const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
     return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
     if (record === null || host === undefined || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
@@ -39707,8 +39733,8 @@ function checkRejoinAfterUpgrade(facts, host) {
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .openDeadline */ .LH)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
@@ -41086,21 +41112,22 @@ const checkAdoption = (facts, host) => {
     const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
     if (needsNoRoleChange)
         return null;
-    const replacesLostServer = desiredRole === 'server' && (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_12__/* .refillsCluster */ .Wq)(facts);
+    const followsLoss = (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_12__/* .makesUpForLoss */ .B5)(facts, host);
     const isLost = (each) => (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_14__/* .isGivenUp */ .hF)(facts, each);
-    if (replacesLostServer && (intent.forceUnreachable || facts.hosts.some(isLost)))
+    if (followsLoss && (intent.forceUnreachable || facts.hosts.some(isLost)))
         return null;
-    return refuseBeforeAdoption(facts, host, replacesLostServer);
+    return refuseBeforeAdoption(facts, host, followsLoss);
 };
-function refuseBeforeAdoption(facts, host, replacesLostServer) {
+function refuseBeforeAdoption(facts, host, followsLoss) {
     const { name, runningRole } = host;
     const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__/* .withArticle */ .vJ)(runningRole)}`;
     const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
-    if (runningRole !== null && replacesLostServer) {
+    if (runningRole !== null && followsLoss) {
         const dead = (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_15__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
         if (dead !== undefined)
             return { ...refuse('adoption', host, cause), causedBy: dead.name };
-        return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .FORCED_APPLY */ .ns);
+        const loss = runningRole === 'agent' ? `${name} replaces a permanently lost server` : 'a server is permanently lost';
+        return refuse('adoption', host, `${cause} If ${loss}, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .FORCED_APPLY */ .ns);
     }
     const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseUnjoinedServer */ .ID)(facts, host);
     if (fix !== null)
@@ -41752,7 +41779,8 @@ function compareWithServers(scope, probes, installation) {
     if (isAllowed && !mixesEtcd)
         return result('warning', [name], evidence, fix);
     const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
-    return { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
+    const failure = { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
+    return joinsEtcd ? { ...failure, bindsRepair: true } : failure;
 }
 const SKEW_SECONDS = { warning: 1, failure: 60 };
 function checkClockSkew(scope, probes) {
@@ -42551,7 +42579,7 @@ function adviseOnSkew(facts, name, installed) {
     const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
     if (host.runningRole === 'agent' && isBehind)
         return adviseCatchingUp(facts, host, oldest);
-    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)).size < 2)
+    if (host.needsRejoin || new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)).size < 2)
         return null;
     const upgrade = { kind: 'maintenance', mode: 'upgrade' };
     const reverts = facts.hosts
@@ -45299,6 +45327,8 @@ var status_evidence = __webpack_require__(35386);
 
 function hasQuorum(facts, evidence) {
     const { members, state } = facts;
+    if (facts.hosts.some(({ name }) => (0,unfinished_migration/* hasUnfinishedMigration */.Q)(state.observed, name)))
+        return null;
     const responses = members.apiServers.flatMap(({ name }) => state.observed.servers.get(name) ?? []);
     if (responses.some(({ ready }) => (0,known/* valueOr */.dd)(ready, false)))
         return true;
@@ -45306,8 +45336,6 @@ function hasQuorum(facts, evidence) {
     if (!members.isApiUp && hasConflict)
         return null;
     if (evidence.routeToApi !== undefined && (0,known/* valueOr */.dd)(evidence.routeToApi, null) !== null)
-        return null;
-    if (facts.hosts.some(({ name }) => (0,unfinished_migration/* hasUnfinishedMigration */.Q)(state.observed, name)))
         return null;
     const { expected, possible } = (0,etcd_voters/* estimateMembership */.B7)(facts);
     const possibleVoters = possible.filter((host) => !(0,etcd_voters/* isForeign */.jq)(facts, host));
@@ -45768,14 +45796,16 @@ function withPlannedStarts(problem, { steps }) {
         return problem;
     return { ...problem, advice: { ...advice, shown: [operations_remedy/* APPLY */.pJ], remedy: { actions: [operations_remedy/* APPLY */.pJ], fallback: actions } } };
 }
-function findLeavingHostProblem({ name, isMember }, apply) {
-    const isPlanned = apply.steps.some(({ host }) => host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
-    if (!isPlanned && !isMember)
+function findLeavingHostProblem({ members }, host, apply) {
+    const { name, isMember } = host;
+    const mayBeMember = isMember || (host.host.nodeName === null && !members.areAllMatched);
+    const isPlanned = apply.steps.some((step) => step.host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
+    if (!isPlanned && !mayBeMember)
         return null;
     const refusal = (0,plan_next_apply/* findRootRefusal */.Mm)(apply, [name]);
     const fix = refusal === undefined ? (0,operations_advice/* advise */.TH)('To remove it, run:', operations_remedy/* APPLY */.pJ) : (0,operations_refusal/* noticeAsAdvice */.tg)(refusal);
     const advice = (0,operations_advice/* withCause */.wD)(`${name} has left the inventory, but not ${isMember ? 'etcd' : 'the cluster'}.`, fix);
-    if (isMember)
+    if (mayBeMember)
         return { code: 'ghost-member', severity: 'error', hosts: [name], advice };
     return { code: 'unlisted-node', severity: 'warning', hosts: [name], advice };
 }
@@ -46130,7 +46160,7 @@ function findProblemsOfHosts(facts, readings, apply, canApply) {
     return facts.hosts.flatMap((host) => {
         const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
         if (host.entry.leaving && !hasNameConflict)
-            return findLeavingHostProblem(host, apply) ?? [];
+            return findLeavingHostProblem(facts, host, apply) ?? [];
         const problem = findHostProblem(facts, readings, host);
         if (problem === null)
             return [];
@@ -46780,12 +46810,14 @@ function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
 /* harmony export */   lV: () => (/* binding */ statusTitle),
 /* harmony export */   oZ: () => (/* binding */ describeFirstError)
 /* harmony export */ });
-/* harmony import */ var _messages_problem_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14215);
-/* harmony import */ var _status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(36386);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69549);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(61042);
-/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67015);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
+/* harmony import */ var _messages_problem_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(14215);
+/* harmony import */ var _status_candidates_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(36386);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69549);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(61042);
+/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67015);
+
 
 
 
@@ -46799,13 +46831,13 @@ function statusTitle({ clusters }) {
         return 'No cluster was found.';
     if (clusters.length === 1)
         return describeCluster(first);
-    const unchecked = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOf */ .eZ)(clusters.filter(isUnobserved));
-    const unhealthy = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOf */ .eZ)(clusters.filter((cluster) => !cluster.healthy && !isUnobserved(cluster)));
+    const unchecked = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(clusters.filter(isUnobserved));
+    const unhealthy = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(clusters.filter((cluster) => !cluster.healthy && !isUnobserved(cluster)));
     const sentences = [];
     if (unhealthy.length > 0)
-        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`);
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`);
     if (unchecked.length > 0)
-        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(unchecked)} could not be checked.`);
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(unchecked)} could not be checked.`);
     return sentences.join(' ') || `All ${clusters.length} clusters are healthy.`;
 }
 function isUnobserved({ hosts }) {
@@ -46820,12 +46852,12 @@ function describeFirstError({ clusters }) {
 }
 function statusBlocks(status, withSymptoms = true) {
     const sections = status.clusters.flatMap((cluster) => buildSection(cluster, withSymptoms));
-    return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
+    return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
 }
 function describeCluster(cluster) {
     const problems = cluster.problems.filter(({ symptom }) => !symptom);
     const bySeverity = Map.groupBy(problems, ({ severity }) => severity);
-    const counts = [...bySeverity].map(([severity, group]) => (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(group.length, severity));
+    const counts = [...bySeverity].map(([severity, group]) => (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(group.length, severity));
     const health = `${cluster.name || 'The cluster'} ${describeHealth(cluster)}`;
     return counts.length === 0 ? `${health}.` : `${health} (${counts.join(', ')}).`;
 }
@@ -46852,13 +46884,20 @@ function buildSection(cluster, withSymptoms) {
     const symptoms = withSymptoms ? cluster.problems.filter(({ symptom }) => symptom) : [];
     const candidates = cluster.healthy && cluster.situation === undefined ? cluster.candidates : [];
     return [
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .textBlocks */ .IH)([describeCluster(cluster)]),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .listBlocks */ .ZV)('Errors', errors.map(toItem)),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .listBlocks */ .ZV)('Symptoms', symptoms.map(toItem)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .textBlocks */ .IH)([describeCluster(cluster)]),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Errors', errors.map(toItem)),
+        ...lastResortBlocks(cluster),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Symptoms', symptoms.map(toItem)),
         ...readingBlocks(cluster),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .listBlocks */ .ZV)('Agents as servers', listCandidateItems(candidates)),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .listBlocks */ .ZV)('Warnings', warnings.map(toItem)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Agents as servers', listCandidateItems(candidates)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Warnings', warnings.map(toItem)),
     ];
+}
+function lastResortBlocks(cluster) {
+    const { quorum, enabled, situation } = cluster;
+    if (describeHealth(cluster) !== 'is unhealthy' || !quorum || !enabled || situation === 'in-progress')
+        return [];
+    return (0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .textBlocks */ .IH)([`If no fix helps, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/troubleshooting.md#keep-what-works')}.`]);
 }
 function toItem({ code, message, commands, remedy }) {
     return { code, text: message, commands, remedy };
@@ -46907,7 +46946,7 @@ function describeSnapshot({ datastore, snapshot }) {
         return [];
     if (snapshot.state !== 'found')
         return [`Newest snapshot: ${snapshot.state}`];
-    return [`Newest snapshot: ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(snapshot.ageSeconds)} old, on ${snapshot.host}`, snapshot.path];
+    return [`Newest snapshot: ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(snapshot.ageSeconds)} old, on ${snapshot.host}`, snapshot.path];
 }
 function describeLastApplied({ lastApplied, enabled }) {
     const commit = lastApplied.state === 'found'
@@ -46925,8 +46964,8 @@ function describeLock({ lock }) {
 function describeTolerance({ faultTolerance, voters }) {
     if (faultTolerance === null)
         return 'unknown';
-    const tolerance = faultTolerance === 0 ? 'none' : (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(faultTolerance, 'server failure');
-    return voters === null ? tolerance : `${tolerance} (${voters.healthy} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(voters.total, 'voter')} healthy)`;
+    const tolerance = faultTolerance === 0 ? 'none' : (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(faultTolerance, 'server failure');
+    return voters === null ? tolerance : `${tolerance} (${voters.healthy} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(voters.total, 'voter')} healthy)`;
 }
 function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }) {
     if (datastore === null)
@@ -46943,8 +46982,8 @@ function formatBytes(bytes) {
     return bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 }
 function listCandidateItems(candidates) {
-    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_5__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
-    const exceedsLimit = candidates.length > _status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_CANDIDATES */ .qy;
+    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_6__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
+    const exceedsLimit = candidates.length > _status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy;
     return [...groups.values()].map((group) => ({
         code: null,
         text: describeCandidates(group, exceedsLimit),
@@ -46953,7 +46992,7 @@ function listCandidateItems(candidates) {
 function describeCandidates(group, exceedsLimit) {
     const [first] = group;
     const hosts = group.map(({ host }) => host);
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(hosts, _status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_CANDIDATES */ .qy);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(hosts, _status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy);
     if (first.verdict === 'pass') {
         const warnings = [...new Set(group.flatMap(({ findings }) => findings.map(({ code }) => code)))];
         if (warnings.length === 0)
@@ -46964,7 +47003,7 @@ function describeCandidates(group, exceedsLimit) {
         return `${names} would fail preflight. ${describeBlockers(first)}`;
     if (first.findings.length > 0)
         return `Preflight is inconclusive for ${names}. ${describeBlockers(first)}`;
-    const limit = exceedsLimit ? `, and cover ${_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_CANDIDATES */ .qy} agents at most` : '';
+    const limit = exceedsLimit ? `, and cover ${_status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy} agents at most` : '';
     return `Not checked: ${names}. The checks need the API and a running agent${limit}.`;
 }
 function describeBlockers({ findings }) {
@@ -49964,20 +50003,22 @@ function listSecretInputs(read) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B5: () => (/* binding */ makesUpForLoss),
 /* harmony export */   Co: () => (/* binding */ joinsAfterAdoption),
 /* harmony export */   Fh: () => (/* binding */ isBeingTurnedOff),
-/* harmony export */   Wq: () => (/* binding */ refillsCluster),
 /* harmony export */   Xc: () => (/* binding */ mustBeAdoptedAsItRuns),
 /* harmony export */   xP: () => (/* binding */ isAboutToAdopt),
 /* harmony export */   zb: () => (/* binding */ isSurplusVoter)
 /* harmony export */ });
 /* harmony import */ var _host_facts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80921);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35855);
+/* harmony import */ var _lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55988);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
+
 
 
 function isAboutToAdopt(facts) {
     const { state, members } = facts;
-    if (!facts.isKnownUnadopted || (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)(state).kind !== 'apply' || members.recoveries.lastReset !== null)
+    if (!facts.isKnownUnadopted || (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind !== 'apply' || members.recoveries.lastReset !== null)
         return false;
     const changed = new Set(state.observed.done.map(({ host }) => host));
     const hasBegun = (host) => changed.has(host.name) || host.isCordonedByUs;
@@ -49986,6 +50027,9 @@ function isAboutToAdopt(facts) {
 function isBeingTurnedOff({ isAdopted, state }) {
     const { cluster } = state.desired;
     return cluster.isEnabled === false || (isAdopted && state.observed.isLive && cluster.isPreview === true);
+}
+function makesUpForLoss(facts, host) {
+    return host.desiredRole === 'server' ? refillsCluster(facts) : host.isHealthyVoter && keepsOneSurvivor(facts);
 }
 function refillsCluster(facts) {
     const { members, hosts, state } = facts;
@@ -49996,6 +50040,14 @@ function refillsCluster(facts) {
     const declared = state.desired.cluster.servers.length;
     const keepsSize = hasLostServer && declared === hosts.filter(({ node }) => node?.hasServerMetadata).length;
     return working > 0 && lacksOne && !demotesWorking && (declared === working + 1 || keepsSize);
+}
+function keepsOneSurvivor(facts) {
+    const { members, hosts } = facts;
+    const [kept, ...others] = hosts.filter(({ desiredRole }) => desiredRole === 'server');
+    const hasLostServer = (0,_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_1__/* .listDeadVoters */ .wV)(facts).length > 0 ||
+        !members.areAllMatched ||
+        hosts.some(({ current, node }) => current === null && node?.hasServerMetadata);
+    return hasLostServer && kept?.isHealthyVoter === true && others.length === 0 && members.healthyVoters.length === 2;
 }
 function isSurplusVoter({ members, hosts }, host) {
     const { length } = members.voters;
@@ -50846,18 +50898,13 @@ function isCrashing(host, etcdAnswers = false) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Q: () => (/* binding */ hasUnfinishedMigration)
 /* harmony export */ });
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(88313);
-
-function hasUnfinishedMigration({ hosts, servers }, name) {
+function hasUnfinishedMigration({ hosts }, name) {
     const host = hosts.get(name);
     if (host?.kind !== 'reached' || !host.hasUnmigratedSqlite)
         return false;
-    const wasManagedEarlier = host.clusterId === null && host.roleFile === 'server' && host.managedFiles === 'own';
-    if (!host.wasOnSqlite && !wasManagedEarlier)
-        return false;
-    const server = servers.get(name);
-    const members = server && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_0__/* .valueOr */ .dd)(server.members, null);
-    return members ? members.length === 1 : host.joinUrl === '';
+    const hasNoIdentity = [...hosts.values()].every((each) => each.kind !== 'reached' || each.clusterId === null);
+    const wasManagedEarlier = hasNoIdentity && host.roleFile === 'server' && host.managedFiles === 'own';
+    return host.wasOnSqlite === true || wasManagedEarlier;
 }
 
 
@@ -51023,7 +51070,8 @@ function chooseJoinUrl(situation) {
         return written;
     if (isOnlyMember(situation))
         return '';
-    if (declaredTarget !== undefined && staysJoinable(situation, declaredTarget))
+    const mustWait = situation.isObserved && declaredTarget?.isHealthyVoter === false;
+    if (declaredTarget !== undefined && !mustWait && staysJoinable(situation, declaredTarget))
         return declaredTarget;
     if (currentTarget !== undefined && staysJoinable(situation, currentTarget))
         return written;

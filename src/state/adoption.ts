@@ -26,11 +26,16 @@ export function isBeingTurnedOff({ isAdopted, state }: Facts): boolean {
   return cluster.isEnabled === false || (isAdopted && state.observed.isLive && cluster.isPreview === true);
 }
 
+/** Whether the host's new role makes up for a lost server, so that even the first apply may give it that role. */
+export function makesUpForLoss(facts: Facts, host: HostFacts): boolean {
+  return host.desiredRole === 'server' ? refillsCluster(facts) : host.isHealthyVoter && keepsOneSurvivor(facts);
+}
+
 /**
  * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
  * because it has a dead voter or an even number of working ones.
  */
-export function refillsCluster(facts: Facts): boolean {
+function refillsCluster(facts: Facts): boolean {
   const { members, hosts, state } = facts;
   const hasLostServer = hosts.some(
     (host) => host.isDeclaredLost && host.current === null && host.node?.hasServerMetadata,
@@ -48,7 +53,7 @@ export function refillsCluster(facts: Facts): boolean {
  * Whether the inventory keeps one of the two servers that have survived a third. An owner without a spare machine has
  * no other way to an odd number of servers.
  */
-export function keepsOneSurvivor(facts: Facts): boolean {
+function keepsOneSurvivor(facts: Facts): boolean {
   const { members, hosts } = facts;
   const [kept, ...others] = hosts.filter(({ desiredRole }) => desiredRole === 'server');
   // Once the lost server has left etcd, only its Node shows that there was a third.

@@ -2,7 +2,7 @@ import { type Role, withArticle } from '../../fleet/fleet.js';
 import { predictRoleSideEffects, roleEdit } from '../../fleet/topology/role-edit.js';
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
 import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
-import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
+import { joinsAfterAdoption, makesUpForLoss } from '../../state/adoption.js';
 import { isForeign } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -74,9 +74,8 @@ function canApplyChangeRole(facts: Facts, host: HostFacts, actualRole: Role): bo
   // Without the API, the record of the adoption cannot be read, but only an adopted host has a role file.
   const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.current?.roleFile != null;
   if (isAdopted || facts.members.recoveries.lastReset !== null) return true;
-  // Even the first apply stops an agent next to a working server. It also adds a server to an even number of them,
-  // because no valid inventory matches that number.
-  return actualRole === 'agent' && (host.isMember || host.isOnSqlite || refillsCluster(facts));
+  // Even the first apply stops an agent next to a working server.
+  return (actualRole === 'agent' && (host.isMember || host.isOnSqlite)) || makesUpForLoss(facts, host);
 }
 
 /**

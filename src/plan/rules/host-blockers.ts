@@ -13,7 +13,7 @@ import { advise, inlineCommands } from '../../operations/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, FORCED_APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
-import { joinsAfterAdoption, keepsOneSurvivor, refillsCluster } from '../../state/adoption.js';
+import { joinsAfterAdoption, makesUpForLoss } from '../../state/adoption.js';
 import { isForeign } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -74,7 +74,7 @@ const checkAdoption: HostCheck = (facts, host) => {
   const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
   if (needsNoRoleChange) return null;
   // A server that the operator has given up may be replaced at once, or else one of its two survivors demoted.
-  const followsLoss = desiredRole === 'server' ? refillsCluster(facts) : host.isHealthyVoter && keepsOneSurvivor(facts);
+  const followsLoss = makesUpForLoss(facts, host);
   const isLost = (each: HostFacts): boolean => isGivenUp(facts, each);
   if (followsLoss && (intent.forceUnreachable || facts.hosts.some(isLost))) return null;
   return refuseBeforeAdoption(facts, host, followsLoss);

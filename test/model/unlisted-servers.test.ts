@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import * as events from './events.js';
 import { hasQuorum, machineOf, quiesce, votersOf, withMachine } from './fleet.js';
 import { withRoles } from './history.js';
+import { followAdvice } from './operator.js';
 import { worldOf } from './sequences.js';
 import type { World } from './world.js';
 
@@ -95,4 +96,14 @@ describe('a new host with the node name of a running server that the inventory l
     await world.run({ kind: 'rejoin', host: 'n5' });
     expect(machineOf(world.state, 'n5').server, world.story.join('\n')).toBe('runs');
   });
+});
+
+test('dead servers that have left the inventory are an error, although nothing ties them to their members', async () => {
+  const world = worldOf('SSSSSA', { aliases: true, mesh: true });
+  world.state = ['n4', 'n5'].reduce(events.powerOff, world.state);
+  await world.commit(withRoles(world.inventory, { n4: 'nobody', n5: 'nobody' }));
+  const { healthy, problems } = await world.status();
+  expect([healthy, problems[0].message]).toEqual([false, expect.stringContaining('member box-n4 or box-n5')]);
+  await followAdvice(world);
+  expect(votersOf(world.state, 0)).toHaveLength(3);
 });

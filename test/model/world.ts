@@ -21,7 +21,16 @@ import type { ClusterStatus } from '../../src/status/status-json.js';
 import { runBothPasses } from './apply-and-upgrade.js';
 import { advance, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
-import { isActive, isTiedByPasswordOnly, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
+import {
+  isActive,
+  isOperable,
+  isTiedByPasswordOnly,
+  machineAt,
+  machineOf,
+  nodeNameOf,
+  type State,
+  transitions,
+} from './fleet.js';
 import { History } from './history.js';
 import type { Backend } from './kubectl.js';
 import {
@@ -87,8 +96,8 @@ export class World {
   #configMap: Backend['configMap'];
   readonly #snapshots: Snapshots = new Map();
   readonly #backups = new Backups();
-  /** The unlisted Nodes that a run has named. While a host's name is unknown, a later run cannot name them again. */
-  #namedNodes = new Set<string>();
+  /** The unlisted Nodes that a run has named. While a host is away, a later run may take them for its own. */
+  #namedNodes: readonly string[] = [];
   #now = 1_800_000_000_000;
 
   constructor(state: State, inventory: Inventory) {
@@ -319,10 +328,11 @@ export class World {
     const declared = [...inventory.servers, ...inventory.agents].map((host) => this.#meant(host));
     const isNamed = (name: string) => isNoted(plan, name) || isNoted(plan, nodeNameOf(state, name));
     const unlisted = Object.keys(state.nodes).filter((name) => !declared.includes(name));
+    const isAnyAway = Object.keys(state.machines).some((name) => !isOperable(state, name));
+    this.#namedNodes = unlisted.filter((name) => isNamed(name) || (isAnyAway && this.#namedNodes.includes(name)));
     const forgotten = unlisted.filter(
-      (name) => isActive(machineOf(state, name).agent) && !isNamed(name) && !this.#namedNodes.has(name),
+      (name) => isActive(machineOf(state, name).agent) && !this.#namedNodes.includes(name),
     );
-    this.#namedNodes = new Set(unlisted.filter((name) => !forgotten.includes(name)));
     const cordoned = declared.filter((name) => state.nodes[name]?.cordoned && !mayBeSkipped(state, name));
     // The apply that adds a dead server's replacement as an agent may leave that server down, if it says so.
     const addsAgent = inventory.agents.some((name) => ![...lastApplied.servers, ...lastApplied.agents].includes(name));

@@ -137,6 +137,21 @@ const MEMBERSHIP: readonly Mutation[] = [
     to: '',
     test: { file: 'test/model/incidents/upgrades.test.ts', name: 'the promotion of a drained agent' },
   },
+  // Only an oracle of the model detects the next two, so they also show that it is not too lenient.
+  {
+    name: 'removal: a healthy server leaves while another is taken out',
+    file: 'src/plan/rules/etcd-membership.ts',
+    from: 'host.isHealthyVoter ? requireNoServerOut(facts, host) : null',
+    to: 'null',
+    test: { file: 'test/model/incidents/upgrades.test.ts', name: 'while another is taken out' },
+  },
+  {
+    name: 'removal: an apply succeeds without naming a Node that the inventory lacks',
+    file: 'src/diagnosis/views/notes.ts',
+    from: 'isEnabled(facts) && listsWholeCluster(facts)',
+    to: 'false',
+    test: { file: 'test/model/incidents/second-clusters.test.ts', name: 'an agent that came and went' },
+  },
 ];
 
 /** Role changes, removals and rejoins, and turning fleet-role off. */

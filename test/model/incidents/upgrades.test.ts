@@ -136,4 +136,5 @@ testIncidents({
     stallsAt('n1'),
     on('n1', events.loseDatastore),
   ],
+  'a move of one server while another is taken out': ['SSSA', run({ kind: 'drain', host: 'n1' }), swap, apply],
 });

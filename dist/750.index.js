@@ -12611,7 +12611,10 @@ function handleFailure({ view, givenUp, outcome, options }, batch, step, reason)
         outcome.failAndSkipHost(step, reason);
 }
 
+// EXTERNAL MODULE: ./lib/fleet/k3s-version.js
+var k3s_version = __webpack_require__(50278);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-cleanup.js
+
 
 
 
@@ -12634,6 +12637,9 @@ function failIfDown({ view, outcome, steps }, upgrade) {
 }
 async function rollBackUpgrade(run, upgrade, converge) {
     const host = run.view.facts().host(upgrade.host);
+    const wasWorking = run.view.start.facts.host(upgrade.host)?.isInService;
+    if (!wasWorking && (0,k3s_version/* isOlderThan */.UM)(upgrade.release, upgrade.before.version ?? ''))
+        return;
     if (host && (0,roll_back/* isSafeToRollBack */.Xl)(host, upgrade))
         await rollBack(run, { hosts: [host.name], upgrade }, converge);
 }
@@ -33611,7 +33617,8 @@ function lostHostNotes(facts) {
 function describeLoss(facts, host) {
     const { name } = host;
     if (host.isMember && (0,lost_hosts_absence/* isGivenUp */.hF)(facts, host)) {
-        const order = `${name} is declared lost, so it leaves etcd without a drain, before its replacement joins.`;
+        const replacement = facts.hosts.some((each) => each.needsJoin) ? ', before its replacement joins' : '';
+        const order = `${name} is declared lost, so it leaves etcd without a drain${replacement}.`;
         return host.answersSsh || !facts.isAdopted
             ? order
             : `${order} If it is off, keep it off until the apply has finished.`;
@@ -40975,7 +40982,8 @@ function checkServerRestart(facts, host) {
     if (voterCount > 2 || (0,rollout/* rolloutScope */.w)(facts.state) !== 'none')
         return checkVoterRestart(facts, host);
     const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${voterCount === 1 ? 'one server' : 'two servers'}. Run this once with ${(0,option_names/* optionValue */.TN)('rollout', true)} when a short outage is acceptable.`;
-    return refuse('guards', host, message, ROLLOUT);
+    const run = facts.state.intent.forceUnreachable ? remedy/* FORCED_APPLY */.ns : remedy/* APPLY */.pJ;
+    return refuse('guards', host, message, (0,remedy/* remedyOf */.SM)({ ...run, rollout: true }));
 }
 function firstRefusal(rules, facts, host) {
     for (const rule of rules) {
@@ -46894,8 +46902,9 @@ function buildSection(cluster, withSymptoms) {
     ];
 }
 function lastResortBlocks(cluster) {
-    const { quorum, enabled, situation } = cluster;
-    if (describeHealth(cluster) !== 'is unhealthy' || !quorum || !enabled || situation === 'in-progress')
+    const { quorum, enabled, lastApplied, situation } = cluster;
+    const isPossible = quorum && enabled && lastApplied.state === 'found' && situation !== 'in-progress';
+    if (!isPossible || describeHealth(cluster) !== 'is unhealthy')
         return [];
     return (0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .textBlocks */ .IH)([`If no fix helps, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/troubleshooting.md#keep-what-works')}.`]);
 }
@@ -50011,14 +50020,12 @@ function listSecretInputs(read) {
 /* harmony export */   zb: () => (/* binding */ isSurplusVoter)
 /* harmony export */ });
 /* harmony import */ var _host_facts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80921);
-/* harmony import */ var _lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55988);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
-
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35855);
 
 
 function isAboutToAdopt(facts) {
     const { state, members } = facts;
-    if (!facts.isKnownUnadopted || (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind !== 'apply' || members.recoveries.lastReset !== null)
+    if (!facts.isKnownUnadopted || (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)(state).kind !== 'apply' || members.recoveries.lastReset !== null)
         return false;
     const changed = new Set(state.observed.done.map(({ host }) => host));
     const hasBegun = (host) => changed.has(host.name) || host.isCordonedByUs;
@@ -50041,12 +50048,10 @@ function refillsCluster(facts) {
     const keepsSize = hasLostServer && declared === hosts.filter(({ node }) => node?.hasServerMetadata).length;
     return working > 0 && lacksOne && !demotesWorking && (declared === working + 1 || keepsSize);
 }
-function keepsOneSurvivor(facts) {
-    const { members, hosts } = facts;
+function keepsOneSurvivor({ members, hosts }) {
     const [kept, ...others] = hosts.filter(({ desiredRole }) => desiredRole === 'server');
-    const hasLostServer = (0,_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_1__/* .listDeadVoters */ .wV)(facts).length > 0 ||
-        !members.areAllMatched ||
-        hosts.some(({ current, node }) => current === null && node?.hasServerMetadata);
+    const serverNodes = [...(members.nodes?.values() ?? [])].filter(({ hasServerMetadata }) => hasServerMetadata);
+    const hasLostServer = members.voters.length > 2 || serverNodes.length > 2;
     return hasLostServer && kept?.isHealthyVoter === true && others.length === 0 && members.healthyVoters.length === 2;
 }
 function isSurplusVoter({ members, hosts }, host) {

@@ -1,6 +1,5 @@
 import type { Facts } from './facts.js';
 import { type HostFacts, isUnprovisionedServer } from './host-facts.js';
-import { listDeadVoters } from './lost-hosts/dead-voters.js';
 import type { Member } from './observed/cluster.js';
 import { runOf } from './run-kind.js';
 
@@ -53,14 +52,11 @@ function refillsCluster(facts: Facts): boolean {
  * Whether the inventory keeps one of the two servers that have survived a third. An owner without a spare machine has
  * no other way to an odd number of servers.
  */
-function keepsOneSurvivor(facts: Facts): boolean {
-  const { members, hosts } = facts;
+function keepsOneSurvivor({ members, hosts }: Facts): boolean {
   const [kept, ...others] = hosts.filter(({ desiredRole }) => desiredRole === 'server');
   // Once the lost server has left etcd, only its Node shows that there was a third.
-  const hasLostServer =
-    listDeadVoters(facts).length > 0 ||
-    !members.areAllMatched ||
-    hosts.some(({ current, node }) => current === null && node?.hasServerMetadata);
+  const serverNodes = [...(members.nodes?.values() ?? [])].filter(({ hasServerMetadata }) => hasServerMetadata);
+  const hasLostServer = members.voters.length > 2 || serverNodes.length > 2;
   return hasLostServer && kept?.isHealthyVoter === true && others.length === 0 && members.healthyVoters.length === 2;
 }
 

@@ -31,7 +31,8 @@ function describeLoss(facts: Facts, host: HostFacts): string | null {
   const { name } = host;
   // A lost host is "given up" once the run has found that it cannot work with the host, and continues without it.
   if (host.isMember && isGivenUp(facts, host)) {
-    const order = `${name} is declared lost, so it leaves etcd without a drain, before its replacement joins.`;
+    const replacement = facts.hosts.some((each) => each.needsJoin) ? ', before its replacement joins' : '';
+    const order = `${name} is declared lost, so it leaves etcd without a drain${replacement}.`;
     // An adoption has a warning of its own, which asks for more than keeping the machine off for the apply.
     return host.answersSsh || !facts.isAdopted
       ? order

@@ -5,7 +5,7 @@ import { adviseHostRepair } from '../../diagnosis/views/status.js';
 import { optionValue } from '../../messages/option-names.js';
 import { type Advice, inlineCommands, withCause } from '../../operations/advice.js';
 import { noticeAsAdvice, type Refusal, type RefusalCode } from '../../operations/refusal.js';
-import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../../operations/remedy.js';
+import { APPLY, FORCED_APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../../operations/remedy.js';
 import { quorumOf } from '../../state/etcd/members.js';
 import { isObserved } from '../../state/etcd/voters.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
@@ -285,7 +285,9 @@ export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | nul
   // With fewer than three voters, the restart is an outage. The operator accepts that by asking for a rollout.
   if (voterCount > 2 || rolloutScope(facts.state) !== 'none') return checkVoterRestart(facts, host);
   const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${voterCount === 1 ? 'one server' : 'two servers'}. Run this once with ${optionValue('rollout', true)} when a short outage is acceptable.`;
-  return refuse('guards', host, message, ROLLOUT);
+  // A run that has given up a lost server would be refused without that option.
+  const run = facts.state.intent.forceUnreachable ? FORCED_APPLY : APPLY;
+  return refuse('guards', host, message, remedyOf({ ...run, rollout: true }));
 }
 
 function firstRefusal(rules: readonly SafetyRule[], facts: Facts, host: HostFacts): Refusal | null {

@@ -85,10 +85,14 @@ function buildSection(cluster: ClusterStatus, withSymptoms: boolean): readonly B
   ];
 }
 
-/** A rare combination of faults can defeat every fix. The way out needs quorum, and no other run at work. */
+/**
+ * A rare combination of faults can defeat every fix. The way out needs quorum, and no other run at work. A cluster
+ * without an apply record may be a second one, while the only good datastore is on a host that seems broken.
+ */
 function lastResortBlocks(cluster: ClusterStatus): readonly Block[] {
-  const { quorum, enabled, situation } = cluster;
-  if (describeHealth(cluster) !== 'is unhealthy' || !quorum || !enabled || situation === 'in-progress') return [];
+  const { quorum, enabled, lastApplied, situation } = cluster;
+  const isPossible = quorum && enabled && lastApplied.state === 'found' && situation !== 'in-progress';
+  if (!isPossible || describeHealth(cluster) !== 'is unhealthy') return [];
   return textBlocks([`If no fix helps, see ${manualLink('docs/troubleshooting.md#keep-what-works')}.`]);
 }
 

@@ -4,10 +4,11 @@ import { MIGRATION_FAULTS, machineOf, reboot, type State, start, withMachine } f
 import type { World } from './world.js';
 import * as wrong from './wrong-hosts.js';
 
-// What a random sequence can contain. Any change here changes what each seed plays.
+// What a random sequence can contain. The fields of `sequence` are drawn in order, so a new one at the end leaves the
+// rest of each seed's sequence as it is. Any other change gives the seeds new sequences.
 
 /** Each host's role: S for server, A for agent, - for a machine outside the inventory. */
-const FLEETS = ['SSSA-', 'SSSAA-', 'SAA-', 'SSSSSA-', 'SSS'];
+const FLEETS = ['SSSA-', 'SSSAA-', 'SAA-', 'SSSSSA-'];
 
 type Fault = (state: State, name: string, inventory: events.Inventory) => State;
 
@@ -212,6 +213,8 @@ export const sequence = fc.record({
     }),
     { freq: 4 },
   ),
+  /** Three servers and no other machine, in place of `roles`. */
+  hasOnlyServers: fc.constantFrom(false, false, false, false, true),
 });
 
 export type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;

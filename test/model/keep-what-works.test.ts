@@ -24,6 +24,17 @@ test.for([
   expect(await linksLastResort(world)).toBe(isLinked);
 });
 
+test('a second cluster that has quorum gets no link, while the only good datastore is on a host that is off', async () => {
+  const world = worldOf('SSSA');
+  const wiped = ['n1', 'n2'].reduce(events.wipe, events.powerOff(world.state, 'n3'));
+  world.state = events.playbook(wiped, world.inventory);
+  expect([(await world.status()).quorum, await linksLastResort(world), await keepWhatWorks(world)]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
+
 test('the operator powers off a broken server, whose datastore stays, and promotes an agent', async () => {
   const world = worldOf('SSSA');
   world.state = events.crashLoop(world.state, 'n2', 'server');

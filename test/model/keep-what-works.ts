@@ -1,5 +1,5 @@
 import { type Inventory, powerOff, reconnect } from './events.js';
-import { hasKubelet, hasQuorum, k3sOf, machineOf, nodeNameOf, quiesce, type State } from './fleet.js';
+import { hasKubelet, hasQuorum, isOperable, k3sOf, machineOf, nodeNameOf, quiesce, type State } from './fleet.js';
 import { checkDataKept, checkNoSecondCluster, serverDefect, Violation } from './oracles.js';
 import { rankOf } from './releases.js';
 import type { World } from './world.js';
@@ -13,10 +13,11 @@ export async function keepWhatWorks(world: World): Promise<boolean> {
   const sleeping = Object.keys(world.state.machines).filter((name) => machineOf(world.state, name).at === 'cut');
   world.state = quiesce({ ...sleeping.reduce(reconnect, world.state), routes: undefined });
 
-  const { quorum, voters, datastore } = await world.status();
+  const { quorum, voters, datastore, lastApplied } = await world.status();
   const hasMajority = datastore === 'sqlite' || (voters !== null && voters.healthy > voters.total / 2);
+  if (quorum !== true || !hasMajority || lastApplied.state !== 'found') return false;
   // The operator finds the applications only in the real cluster.
-  if (quorum !== true || !hasMajority || !hasQuorum(world.state, 0)) return false;
+  if (!hasQuorum(world.state, 0)) return false;
 
   if (world.abandon !== undefined) await world.run(world.abandon);
   const before = quiesce(world.state);
@@ -35,7 +36,9 @@ export async function keepWhatWorks(world: World): Promise<boolean> {
   return true;
 }
 
-const works = (state: State, name: string): boolean => name in state.nodes && hasKubelet(state, name);
+/** k3s keeps running in a hung Docker engine, but status does not show such a node as running. */
+const works = (state: State, name: string): boolean =>
+  name in state.nodes && hasKubelet(state, name) && isOperable(state, name);
 
 function describeWhatRuns({ state, inventory }: World, hosts: readonly string[]): Inventory {
   const working = hosts.filter((name) => works(state, name));

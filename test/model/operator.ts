@@ -152,8 +152,18 @@ class Operator {
       if (depth < MAX_DEPTH) this.#tried.add(key);
       if (await followVersionAdvice(this.#world, context.advice.message, () => this.#pullsFirst())) return;
       for (const action of actions) if (!(await this.#perform(action, context))) break;
+      if (actions !== context.advice.remedy?.actions) await this.#declareMembersLost(context);
       if (this.situation !== before) return;
     }
+  }
+
+  /** The fallback for etcd members that match no host powers them off. Only its message says to list their names too. */
+  async #declareMembersLost({ advice, actions }: Context): Promise<void> {
+    if (!advice.message.includes('add those names to fleet_role_lost_hosts') || this.#pullsFirst()) return;
+    const names = actions.flatMap((each) => (each.kind === 'power-off' ? each.host : []));
+    const { inventory } = this.#world;
+    if (names.some((name) => !inventory.lost?.includes(name)))
+      await this.#world.commit(names.reduce(withLost, inventory));
   }
 
   /** A failed run shows the k3s log of the host, and says to fix the cause. */

@@ -19,7 +19,10 @@ export interface Failure {
 }
 
 export function worldFor(drawn: Sequence): World {
-  return worldOf(drawn.roles, { ...drawn, version: drawn.upgrades ? FIRST_RELEASE : undefined });
+  return worldOf(drawn.hasOnlyServers ? 'SSS' : drawn.roles, {
+    ...drawn,
+    version: drawn.upgrades ? FIRST_RELEASE : undefined,
+  });
 }
 
 /** Lets the operator follow the advice, and keep what works if that runs out. Throws if the fleet stays broken. */

@@ -51,7 +51,9 @@ test('the summary lists each seed in its group', () => {
   const policy = policyFor(NEW, 2000);
   const failures = [DETOUR, LAST_RESORT, failureOf('last resort', 'harm', 'dead end'), failureOf('', 'lost API')];
   for (const [index, failure] of failures.entries()) policy.tolerates(NEW + index, failure);
-  expect(policy.summarize()).toBe(`4 of 2000 seeds had a violation. 2 of them count towards the limit of 10.
+  expect(
+    policy.summarize(),
+  ).toBe(`4 of 2000 seeds had a violation. Apart from damage and single detours, 2 had one, and the run tolerates 10.
 
 ### Damage: 1
 - Seed 3004: \`lost API: x\`

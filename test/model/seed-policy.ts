@@ -61,6 +61,7 @@ export class SeedPolicy {
       return seeds.length === 0 ? [] : ['', `### ${title}: ${seeds.length}`, ...items];
     });
     const total = `${this.#failures.size} of ${this.#seeds.length} seeds had a violation.`;
-    return [`${total} ${this.#limited} of them count towards the limit of ${this.#limit}.`, ...sections, ''].join('\n');
+    const limit = `Apart from damage and single detours, ${this.#limited} had one, and the run tolerates ${this.#limit}.`;
+    return [this.#failures.size === 0 ? total : `${total} ${limit}`, ...sections, ''].join('\n');
   }
 }

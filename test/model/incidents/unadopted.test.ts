@@ -191,4 +191,10 @@ testIncidents({
     on('n1', events.loseDatastore),
   ],
   'a dead server of three, without an agent and before adoption': [unadopted('SSS'), on('n2', events.powerOff)],
+  'a dead server of three that a forced rejoin has removed, without an agent and before adoption': [
+    unadopted('SSS', CONTAINERS),
+    on('n1', events.powerOff),
+    run({ kind: 'rejoin', host: 'n1', forceUnreachable: true }),
+    apply,
+  ],
 });

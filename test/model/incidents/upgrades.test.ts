@@ -137,4 +137,18 @@ testIncidents({
     on('n1', events.loseDatastore),
   ],
   'a move of one server while another is taken out': ['SSSA', run({ kind: 'drain', host: 'n1' }), swap, apply],
+  'the revert of a release, on a server that has begun to crash for a reason of its own': [
+    ['SSSA', UPGRADING],
+    release('v1.34.8+k3s1'),
+    (world) =>
+      world.run(
+        { kind: 'apply' },
+        {
+          beforeStep: (state, { action, host }) =>
+            action === 'uncordon' && host === 'n1' ? events.crashLoop(state, 'n1', 'server') : state,
+        },
+      ),
+    revert,
+    apply,
+  ],
 });

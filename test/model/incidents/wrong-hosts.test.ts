@@ -140,4 +140,10 @@ testIncidents({
     on('n1', (state, name) => withMachine(state, name, { hostname: 'n5', nodeName: 'n5' })),
     declare({ n5: 'agent' }),
   ],
+  'an outage in which the members of a dead server and of a renamed one match no host': [
+    ['SSS', { ...CONTAINERS, aliases: true }],
+    on('n3', events.powerOff),
+    on('n1', wrong.rename),
+    on('n1 n2', (state, name) => events.crashLoop(state, name, 'server')),
+  ],
 });

@@ -39304,7 +39304,7 @@ function hasOtherRelease(facts, host) {
 }
 function checkPath(facts, host) {
     const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
-    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .findServerNeedingRestore */ .Rb)(facts);
+    const server = record === null && !host.hasServer ? undefined : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server === undefined)
         return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_8__/* .checkPathOfFailedNode */ .M)(facts, host);
     if (record !== null)
@@ -39628,15 +39628,20 @@ function adviseOnRecord(facts, record, request) {
         options = ` and ${ownOptions(record)}`;
     else if (request?.usesCommand && record.target === null)
         options = ` without ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`;
-    const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}`;
+    const commands = [...listServersInTheWay(facts, record).map(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz), resume(record)];
+    const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...commands)}${options}`;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
         sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`);
     else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts) !== null)
         sentences.push(`${wayOn}.`);
     else
         sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
-    const remedy = orAbandon(record, record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(resume(record)));
+    const remedy = orAbandon(record, record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(...commands));
     return { text: sentences.join(' '), remedy };
+}
+function listServersInTheWay(facts, { pending }) {
+    const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
+    return restartsServer ? (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isMember && host.isTakenOut)) : [];
 }
 function adviseOnRevertedFix(facts, record) {
     const fix = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
@@ -50348,7 +50353,7 @@ class RecoveryHistory {
     constructor({ desired, observed }) {
         this.#desired = desired;
         this.#observed = observed;
-        const markers = this.#listFiles('marker');
+        const markers = this.#listFiles('marker').filter(({ entry }) => entry.listedAt === undefined);
         const records = this.#listFiles('record');
         this.lastReset = records.find((held) => this.#isRecordConfirmed(held, [...markers, ...records]))?.file ?? null;
         this.oldServers = new Set(this.lastReset === null ? [] : this.#findOldServers(this.lastReset));
@@ -52034,7 +52039,7 @@ function isTargetOfCommand({ state: { intent } }, host) {
     if (intent.host !== host.name)
         return false;
     const { run } = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode];
-    if (run === 'rejoin' || run === 'uncordon')
+    if (run === 'rejoin' || run === 'recovery' || run === 'uncordon')
         return true;
     const areServicesKnown = host.current?.services.kind === 'known';
     return run === 'drain' && areServicesKnown;

@@ -7,8 +7,10 @@ import {
   machineOf,
   quiesce,
   type State,
+  votersOf,
   withMachine,
 } from './fleet.js';
+import { minorOf } from './releases.js';
 import type { World } from './world.js';
 
 // An edit of the version has no structured remedy, so the operator reads the message.
@@ -42,7 +44,9 @@ export async function followVersionAdvice(world: World, message: string, pullsFi
   }
   // The k3s log has shown the operator whether a release is at fault.
   const isAtFault = crashed.length > 0 || inventory.version === state.brokenRelease;
-  const edited = readEdit(inventory, isAtFault ? message : message.replace(/If the new release is at fault.*/, ''));
+  const edited =
+    readStep(state, inventory, message) ??
+    readEdit(inventory, isAtFault ? message : message.replace(/If the new release is at fault.*/, ''));
   if (JSON.stringify(edited) === JSON.stringify(inventory)) return false;
   return pullsFirst() || world.commit(edited);
 }
@@ -72,6 +76,16 @@ function findWorkingRelease(state: State, name: string): string {
   const server = Object.values(state.machines).find((each) => each.server === 'runs');
   const { running } = k3sOf(state.nodes[name] === undefined && server ? server : machineOf(state, name));
   return running === state.brokenRelease ? running.replace(/\d+(?=\+)/, (patch) => String(Number(patch) - 1)) : running;
+}
+
+/** A playbook may have taken a server past the minor release to upgrade to. The operator declares it for the others. */
+function readStep(state: State, inventory: Inventory, text: string): Inventory | null {
+  const minor = Number(/Upgrade to v1\.(\d+) first/.exec(text)?.[1]);
+  const minorOn = (name: string) => minorOf(k3sOf(machineOf(state, name)).running);
+  if (!votersOf(state, 0).some(({ host }) => minorOn(host) > minor)) return null;
+  const behind = [...inventory.servers, ...inventory.agents].filter((name) => minorOn(name) <= minor);
+  const steps = behind.map((name) => [name, `v1.${minor}.30+k3s1`]);
+  return { ...inventory, versions: { ...inventory.versions, ...Object.fromEntries(steps) } };
 }
 
 function readEdit(inventory: Inventory, text: string): Inventory {

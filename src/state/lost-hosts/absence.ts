@@ -93,7 +93,7 @@ function hasWorkOnHost(facts: Facts, host: HostFacts): boolean {
 function isTargetOfCommand({ state: { intent } }: Facts, host: HostFacts): boolean {
   if (intent.host !== host.name) return false;
   const { run } = COMMANDS[intent.mode];
-  if (run === 'rejoin' || run === 'uncordon') return true;
+  if (run === 'rejoin' || run === 'recovery' || run === 'uncordon') return true;
   // Repeating `fleet-role drain` deals with the host only if its services could be inspected.
   const areServicesKnown = host.current?.services.kind === 'known';
   return run === 'drain' && areServicesKnown;

@@ -53,7 +53,9 @@ export class RecoveryHistory {
   constructor({ desired, observed }: Pick<ClusterState, 'desired' | 'observed'>) {
     this.#desired = desired;
     this.#observed = observed;
-    const markers = this.#listFiles('marker');
+    // A server that was removed while it was off may return with a marker. `recover` no longer contacts such a host, so
+    // nothing could give that recovery up.
+    const markers = this.#listFiles('marker').filter(({ entry }) => entry.listedAt === undefined);
     const records = this.#listFiles('record');
 
     this.lastReset = records.find((held) => this.#isRecordConfirmed(held, [...markers, ...records]))?.file ?? null;

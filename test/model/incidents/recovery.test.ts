@@ -3,6 +3,7 @@
 import { expect } from 'vitest';
 import * as events from '../events.js';
 import { start } from '../fleet.js';
+import { followAdvice } from '../operator.js';
 import { killedAt } from '../recover.js';
 import {
   CONTAINERS,
@@ -12,6 +13,7 @@ import {
   playbook,
   replaceLost,
   run,
+  runWith,
   settle,
   testIncidents,
   unadopted,
@@ -88,5 +90,22 @@ testIncidents({
     on('n1', events.loseDatastore),
     settle,
     on('n1 n2', events.stop),
+  ],
+  'a server that died at the start of its restore, and returns without guards after it was removed': [
+    ['SSS', { ...CONTAINERS, guarded: false }],
+    (world) => world.saveSnapshot('nightly'),
+    runWith({ kind: 'recover', host: 'n1', snapshot: 'nightly', allowRollback: true }, 'write-role', (state) =>
+      events.powerOff(state, 'n1'),
+    ),
+    (world) => followAdvice(world),
+    on('n1', events.reconnect),
+  ],
+  'a killed recovery from a server that was taken out, and that crashes once the others are back': [
+    'SSS',
+    run({ kind: 'drain', host: 'n1' }),
+    on('n2 n3', cut),
+    run({ kind: 'recover', host: 'n1', forceUnreachable: true }, 1),
+    on('n2 n3', events.reconnect),
+    on('n1', (state, name) => events.crashLoop(state, name, 'server')),
   ],
 });

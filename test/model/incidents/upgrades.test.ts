@@ -151,4 +151,32 @@ testIncidents({
     revert,
     apply,
   ],
+  'an unfinished upgrade of the servers while one of them is taken out': [
+    ['SSS', UPGRADING],
+    release('v1.34.8+k3s1'),
+    stallsAt('n1'),
+    run({ kind: 'drain', host: 'n2' }),
+    async (world) => {
+      const { remedy } = (await world.status()).problems.find(({ code }) => code === 'maintenance-pending');
+      expect(remedy.actions.map(({ kind }) => kind)).toEqual(['uncordon', 'maintenance']);
+    },
+  ],
+  'a playbook that gives a drained agent the halted release, which the server runs and the inventory reverts': [
+    ['SAA', UPGRADING],
+    run({ kind: 'drain', host: 'n3' }),
+    (world) => {
+      world.state = { ...world.state, brokenRelease: 'v1.35.4+k3s1', breaksOnlyAgents: true };
+    },
+    release('v1.35.4+k3s1'),
+    apply,
+    (world) => on('n3', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+    revert,
+  ],
+  'a playbook that takes one server two minor releases ahead during an unfinished upgrade': [
+    ['SSSA', UPGRADING],
+    release('v1.35.4+k3s1'),
+    stallsAt('n2'),
+    release('v1.36.4+k3s1'),
+    (world) => on('n2', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+  ],
 });

@@ -74,7 +74,8 @@ function hasOtherRelease(facts: Facts, host: HostFacts): boolean {
 /** Why the node may not get its declared release. Going back is safe unless a datastore has to be restored. */
 function checkPath(facts: Facts, host: HostFacts): readonly Refusal[] {
   const record = currentMaintenance(facts);
-  const server = findServerNeedingRestore(facts);
+  // An agent has no datastore. Its repair waits only if it would end the record, whose advice the servers still need.
+  const server = record === null && !host.hasServer ? undefined : findServerNeedingRestore(facts);
   if (server === undefined) return runsNewerVersion(host) ? [] : checkPathOfFailedNode(facts, host);
   if (record !== null) return [{ ...describeUnfinished(facts, record), hosts: [host.name] }];
   return checkHostEndStates(facts, [host]);

@@ -123,14 +123,21 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
   let options = '';
   if (record.usesCommand) options = ` and ${ownOptions(record)}`;
   else if (request?.usesCommand && record.target === null) options = ` without ${bareOption('command')}`;
-  const wayOn = `${condition}, continue with ${quoteCommands(resume(record))}${options}`;
+  const commands = [...listServersInTheWay(facts, record).map(uncordon), resume(record)];
+  const wayOn = `${condition}, continue with ${quoteCommands(...commands)}${options}`;
   // A run that is refused because of the record is another one, which the operator may prefer to the recorded one.
   if (!hasUpgradeFailed(facts) || request !== undefined)
     sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
   else if (findFaultOfHost(facts) !== null) sentences.push(`${wayOn}.`);
   else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, resume(record))}`);
-  const remedy = orAbandon(record, record.usesCommand ? MANUAL : remedyOf(resume(record)));
+  const remedy = orAbandon(record, record.usesCommand ? MANUAL : remedyOf(...commands));
   return { text: sentences.join(' '), remedy };
+}
+
+/** No working server restarts while a server is taken out. */
+function listServersInTheWay(facts: Facts, { pending }: MaintenanceRecord): readonly string[] {
+  const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
+  return restartsServer ? namesOf(facts.hosts.filter((host) => host.isMember && host.isTakenOut)) : [];
 }
 
 /**

@@ -41044,22 +41044,24 @@ function beginsWithMembershipChange(remedy) {
 /* harmony import */ var _diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74189);
 /* harmony import */ var _diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(7687);
 /* harmony import */ var _diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(72538);
-/* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(988);
-/* harmony import */ var _diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98258);
-/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1473);
-/* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89998);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(50278);
-/* harmony import */ var _fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30259);
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62719);
-/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(18297);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(26884);
-/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(62801);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(41165);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(3401);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(55988);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(35855);
-/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(34164);
+/* harmony import */ var _diagnosis_cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45412);
+/* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(988);
+/* harmony import */ var _diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98258);
+/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1473);
+/* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(89998);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(30259);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(62719);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(18297);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(26884);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(62801);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(41165);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(55988);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(35855);
+/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(34164);
+
 
 
 
@@ -41081,7 +41083,7 @@ function beginsWithMembershipChange(remedy) {
 
 
 function refuse(code, { name }, text, ...actions) {
-    return { code, hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .inlineCommands */ .i5)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .advise */ .TH)(text, ...actions)) };
+    return { code, hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .inlineCommands */ .i5)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .advise */ .TH)(text, ...actions)) };
 }
 const renameBlocker = ({ members, state }, hostFacts) => {
     const { host, before, leaving, movedAcross } = hostFacts.entry;
@@ -41091,7 +41093,7 @@ const renameBlocker = ({ members, state }, hostFacts) => {
             : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster in a separate commit.`;
         return refuse('renamed', hostFacts, message);
     }
-    if (before === null || (0,_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_7__/* .keepsNodeName */ .Qc)(before, host))
+    if (before === null || (0,_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_8__/* .keepsNodeName */ .Qc)(before, host))
         return null;
     const isOldNameInUse = members.nodes?.has(before.nodeName ?? '') || members.memberOf(before) !== null;
     if (state.observed.isLive && hostFacts.node?.ready && !isOldNameInUse)
@@ -41117,7 +41119,7 @@ const checkRunnerNode = ({ state }, host) => {
 };
 const checkAdoption = (facts, host) => {
     const { intent } = facts.state;
-    if (facts.isAdopted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
+    if (facts.isAdopted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
         return null;
     if (facts.members.recoveries.lastReset !== null)
         return null;
@@ -41125,37 +41127,41 @@ const checkAdoption = (facts, host) => {
     const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
     if (needsNoRoleChange)
         return null;
-    const followsLoss = (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_12__/* .makesUpForLoss */ .B5)(facts, host);
-    const isLost = (each) => (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_14__/* .isGivenUp */ .hF)(facts, each);
+    const followsLoss = (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_13__/* .makesUpForLoss */ .B5)(facts, host);
+    const isLost = (each) => (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_15__/* .isGivenUp */ .hF)(facts, each);
     if (followsLoss && (intent.forceUnreachable || facts.hosts.some(isLost)))
         return null;
     return refuseBeforeAdoption(facts, host, followsLoss);
 };
 function refuseBeforeAdoption(facts, host, followsLoss) {
     const { name, runningRole } = host;
-    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__/* .withArticle */ .vJ)(runningRole)}`;
+    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_19__/* .withArticle */ .vJ)(runningRole)}`;
     const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
     if (runningRole !== null && followsLoss) {
-        const dead = (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_15__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
+        const dead = (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_16__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
         if (dead !== undefined)
             return { ...refuse('adoption', host, cause), causedBy: dead.name };
-        const loss = runningRole === 'agent' ? `${name} replaces a permanently lost server` : 'a server is permanently lost';
-        return refuse('adoption', host, `${cause} If ${loss}, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .FORCED_APPLY */ .ns);
+        if (runningRole === 'agent')
+            return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .FORCED_APPLY */ .ns);
+        const [ghost] = (0,_diagnosis_cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_4__/* .ghostMembers */ .LM)(facts);
+        if (ghost !== undefined)
+            return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)('adoption', { ...ghost, hosts: [name] });
+        return refuse('adoption', host, `${cause} If a server is permanently lost, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .FORCED_APPLY */ .ns);
     }
-    const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseUnjoinedServer */ .ID)(facts, host);
+    const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseUnjoinedServer */ .ID)(facts, host);
     if (fix !== null)
-        return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
-    if (runningRole !== null || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_12__/* .joinsAfterAdoption */ .Co)(facts, host)) {
+        return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
+    if (runningRole !== null || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_13__/* .joinsAfterAdoption */ .Co)(facts, host)) {
         const role = runningRole ?? 'agent';
-        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__/* .withArticle */ .vJ)(role)} for now, and run:`;
-        return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ);
+        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_19__/* .withArticle */ .vJ)(role)} for now, and run:`;
+        return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ);
     }
-    if (host.hasEtcdDatastore && host.isMember && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_13__/* .isForeign */ .jq)(facts, host)) {
+    if (host.hasEtcdDatastore && host.isMember && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_14__/* .isForeign */ .jq)(facts, host)) {
         const start = (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .startService */ .iL)(host, 'server');
-        if (start !== _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ)
-            return refuse('adoption', host, `${cause} Start k3s there:`, start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ);
+        if (start !== _operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ)
+            return refuse('adoption', host, `${cause} Start k3s there:`, start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ);
     }
-    return refuse('adoption', host, `${cause} To join it first, run:`, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .rejoin */ .AH)(name));
+    return refuse('adoption', host, `${cause} To join it first, run:`, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .rejoin */ .AH)(name));
 }
 const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     if (owner === undefined || owner.desiredRole === 'server')
@@ -41164,22 +41170,22 @@ const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     if (!isPartOfMove)
         return null;
     const cause = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server.`;
-    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_17__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
-    return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ);
+    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_18__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
+    return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ);
 };
 const versionBlocker = (_facts, host) => {
     const version = host.nodeVersion;
-    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .isOlderThan */ .UM)(version, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .OLDEST_SUPPORTED */ .nq))
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__/* .isOlderThan */ .UM)(version, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__/* .OLDEST_SUPPORTED */ .nq))
         return null;
-    const message = `${host.name} runs k3s ${version}, but role changes require ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
+    const message = `${host.name} runs k3s ${version}, but role changes require ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
     return refuse('old-k3s', host, message);
 };
 const checkHeadscaleServer = ({ state }, host) => {
-    const isExempt = (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .runOf */ .ng)(state).kind === 'drain' || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .rejoinTarget */ .zt)(state.intent) === host.name;
+    const isExempt = (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__/* .runOf */ .ng)(state).kind === 'drain' || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__/* .rejoinTarget */ .zt)(state.intent) === host.name;
     if (!host.needsManualRestart || isExempt)
         return null;
-    const advice = (0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseManualRestart */ .Uo)(_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_10__/* .COMMANDS */ .Lo[state.intent.mode].upgrades ? 'upgrade' : 'restart');
-    return refuse('hosts-headscale', host, `${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_8__/* .explainManualRestart */ .Hb)(host)} ${advice}`);
+    const advice = (0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseManualRestart */ .Uo)(_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_11__/* .COMMANDS */ .Lo[state.intent.mode].upgrades ? 'upgrade' : 'restart');
+    return refuse('hosts-headscale', host, `${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_9__/* .explainManualRestart */ .Hb)(host)} ${advice}`);
 };
 function firstOf(...checks) {
     return (facts, host) => {
@@ -41191,10 +41197,10 @@ function firstOf(...checks) {
         return null;
     };
 }
-const hostBlocker = firstOf((0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('access', 'installation'), renameBlocker, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('machine', 'node', 'files'), checkAdoption, checkSqliteMove, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('datastore'));
-const accessBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('access');
-const datastoreUnknownBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('files');
-const identityBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('machine');
+const hostBlocker = firstOf((0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('access', 'installation'), renameBlocker, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('machine', 'node', 'files'), checkAdoption, checkSqliteMove, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('datastore'));
+const accessBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('access');
+const datastoreUnknownBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('files');
+const identityBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('machine');
 const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscaleServer);
 
 
@@ -50053,10 +50059,11 @@ function refillsCluster(facts) {
     const keepsSize = hasLostServer && declared === hosts.filter(({ node }) => node?.hasServerMetadata).length;
     return working > 0 && lacksOne && !demotesWorking && (declared === working + 1 || keepsSize);
 }
-function keepsOneSurvivor({ members, hosts }) {
+function keepsOneSurvivor(facts) {
+    const { members, hosts } = facts;
     const [kept, ...others] = hosts.filter(({ desiredRole }) => desiredRole === 'server');
     const serverNodes = [...(members.nodes?.values() ?? [])].filter(({ hasServerMetadata }) => hasServerMetadata);
-    const hasLostServer = members.voters.length > 2 || serverNodes.length > 2;
+    const hasLostServer = Math.max(members.voters.length, serverNodes.length) > 2 && !mustBeAdoptedAsItRuns(facts);
     return hasLostServer && kept?.isHealthyVoter === true && others.length === 0 && members.healthyVoters.length === 2;
 }
 function isSurplusVoter({ members, hosts }, host) {

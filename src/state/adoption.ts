@@ -52,11 +52,12 @@ function refillsCluster(facts: Facts): boolean {
  * Whether the inventory keeps one of the two servers that have survived a third. An owner without a spare machine has
  * no other way to an odd number of servers.
  */
-function keepsOneSurvivor({ members, hosts }: Facts): boolean {
+function keepsOneSurvivor(facts: Facts): boolean {
+  const { members, hosts } = facts;
   const [kept, ...others] = hosts.filter(({ desiredRole }) => desiredRole === 'server');
   // Once the lost server has left etcd, only its Node shows that there was a third.
   const serverNodes = [...(members.nodes?.values() ?? [])].filter(({ hasServerMetadata }) => hasServerMetadata);
-  const hasLostServer = members.voters.length > 2 || serverNodes.length > 2;
+  const hasLostServer = Math.max(members.voters.length, serverNodes.length) > 2 && !mustBeAdoptedAsItRuns(facts);
   return hasLostServer && kept?.isHealthyVoter === true && others.length === 0 && members.healthyVoters.length === 2;
 }
 

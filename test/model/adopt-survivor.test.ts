@@ -70,3 +70,14 @@ test('force-unreachable does not demote one of two servers that have lost no thi
   const { plan, effects } = await world.run({ ...ADOPT, forceUnreachable: true });
   expect([plan.refusals, effects]).toMatchObject([[{ code: 'adoption', hosts: ['n2'] }], []]);
 });
+
+test.for([
+  ['runs', (state) => state],
+  ['is dead', (state) => events.powerOff(state, 'n2')],
+])('if the inventory lacks the third server, which %s, the advice is to list it', async ([, fault]) => {
+  const world = worldOf('SSS', { adopted: false });
+  world.state = fault(world.state);
+  expect(await world.commit({ servers: ['n1'], agents: ['n3'] })).toBe(true);
+  const { plan, effects } = await world.run(ADOPT);
+  expect([plan.refusals[0].remedy.actions[0].kind, effects]).toEqual(['declare', []]);
+});

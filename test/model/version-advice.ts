@@ -94,6 +94,10 @@ function readEdit(inventory: Inventory, text: string): Inventory {
   const [, version, hosts] = /[Dd]eclare (v[\w.]+\+k3s\d)(?: again)?(?: for ([^.]*?)(?:, and |\.))?/.exec(text) ?? [];
   const named = hosts?.match(/n\d/g)?.map((name) => [name, version]);
   if (named) return { ...inventory, versions: { ...inventory.versions, ...Object.fromEntries(named) } };
+  if (text.includes('Upgrade the servers to that version first')) {
+    const ofAgents = Object.entries(inventory.versions ?? {}).filter(([name]) => !inventory.servers.includes(name));
+    return { ...inventory, versions: Object.fromEntries(ofAgents) };
+  }
   if (text.includes(' Declare a later release. '))
     return { ...inventory, version: inventory.version.replace(/\d+(?=\+)/, (patch) => String(Number(patch) + 1)) };
   const minor = /Upgrade to (v1\.\d+) first/.exec(text)?.[1];

@@ -2,6 +2,7 @@ import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warning
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
 import { adviseLeavingCluster } from '../../diagnosis/cluster/own-pod.js';
+import { ghostMembers } from '../../diagnosis/cluster/unlisted.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { adviseUnjoinedServer } from '../../diagnosis/host/role.js';
 import { createHostBlockerCheck } from '../../diagnosis/views/blockers.js';
@@ -89,9 +90,12 @@ function refuseBeforeAdoption(facts: Facts, host: HostFacts, followsLoss: boolea
     // The refusal of the dead server says how to declare it lost.
     const dead = listDeadVoters(facts).find(({ desiredRole }) => desiredRole === 'agent');
     if (dead !== undefined) return { ...refuse('adoption', host, cause), causedBy: dead.name };
-    const loss =
-      runningRole === 'agent' ? `${name} replaces a permanently lost server` : 'a server is permanently lost';
-    return refuse('adoption', host, `${cause} If ${loss}, run:`, FORCED_APPLY);
+    if (runningRole === 'agent')
+      return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, FORCED_APPLY);
+    // A third server that the inventory lacks may well be running.
+    const [ghost] = ghostMembers(facts);
+    if (ghost !== undefined) return findingToNotice('adoption', { ...ghost, hosts: [name] });
+    return refuse('adoption', host, `${cause} If a server is permanently lost, run:`, FORCED_APPLY);
   }
 
   const fix = adviseSurplusVoter(facts, host) ?? adviseUnjoinedServer(facts, host);

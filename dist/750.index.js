@@ -39658,7 +39658,7 @@ function adviseOnRevertedFix(facts, record) {
     const next = hasFixFailed
         ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`
         : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
-    const text = `The inventory now declares ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host)}, which has failed before. To ${next}`;
+    const text = `The inventory now declares ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
     return { text, remedy: orAbandon(record, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
 }
 function adviseOnNewTarget(facts, record, declared) {

@@ -81,3 +81,9 @@ test.for([
   const { plan, effects } = await world.run(ADOPT);
   expect([plan.refusals[0].remedy.actions[0].kind, effects]).toEqual(['declare', []]);
 });
+
+test('the plan speaks of no replacement', async () => {
+  const { plan } = await (await withDeadServer({})).run(ADOPT, killedAt(0));
+  const messages = plan.notes.map(({ message }) => message);
+  expect(messages).toContain('n2 is declared lost, so it leaves etcd without a drain.');
+});

@@ -35,7 +35,7 @@ describe.for([true, false])('systemd: %s', (systemd) => {
     const notices = [(await world.status()).problems, (await world.run({ kind: 'apply' })).plan.refusals];
     for (const each of notices) {
       const { message } = each.find(({ code }) => code === 'maintenance-pending');
-      expect(message).toContain(`${CRASHED}, which has failed before.`);
+      expect(message).toContain(`${CRASHED}, which has failed or was abandoned.`);
       expect(message).toContain(`declare ${advised} again`);
     }
     const { length } = world.story;

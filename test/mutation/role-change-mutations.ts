@@ -137,6 +137,13 @@ const MEMBERSHIP: readonly Mutation[] = [
     to: '',
     test: { file: 'test/model/incidents/upgrades.test.ts', name: 'the promotion of a drained agent' },
   },
+  {
+    name: 'adoption: a working server is demoted although no server is lost',
+    file: 'src/state/adoption.ts',
+    from: 'return hasLostServer && kept',
+    to: 'return kept',
+    test: { file: 'test/model/adopt-survivor.test.ts', name: 'that have lost no third' },
+  },
   // Only an oracle of the model detects the next two, so they also show that it is not too lenient.
   {
     name: 'removal: a healthy server leaves while another is taken out',
@@ -150,7 +157,7 @@ const MEMBERSHIP: readonly Mutation[] = [
     file: 'src/diagnosis/views/notes.ts',
     from: 'isEnabled(facts) && listsWholeCluster(facts)',
     to: 'false',
-    test: { file: 'test/model/incidents/second-clusters.test.ts', name: 'an agent that came and went' },
+    test: { file: 'test/model/incidents/second-clusters.test.ts', name: 'an agent that no commit has listed' },
   },
 ];
 

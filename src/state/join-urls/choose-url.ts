@@ -40,7 +40,7 @@ export function chooseJoinUrl(situation: Situation): Choice {
   if (members.isSqlite) return chooseOnSqlite(situation);
   if (isMembershipUnknown(situation)) return written;
   if (isOnlyMember(situation)) return '';
-  // Another address of a server that is down could not be tested, so it has to wait.
+  // A URL must answer before it is written. One for a server that is down cannot, and would block the whole run.
   const mustWait = situation.isObserved && declaredTarget?.isHealthyVoter === false;
   if (declaredTarget !== undefined && !mustWait && staysJoinable(situation, declaredTarget)) return declaredTarget;
   if (currentTarget !== undefined && staysJoinable(situation, currentTarget)) return written;

@@ -21,6 +21,10 @@ testIncidents({
     apply,
     revert,
   ],
+  'an agent that no commit has listed': [
+    'SSSA-',
+    on('n5', (state, name) => events.playbook(state, { servers: ['n1'], agents: [name] }, [name])),
+  ],
   'a playbook run on a reinstalled first server': ['SSSA', on('n1', events.wipe), playbook],
   'a playbook run before an edit that is then reverted': ['SSSA', swap, playbook, revert, apply],
   'a reinstalled server that became an agent': ['SSSA', on('n3', events.wipe), swap, apply, playbook],

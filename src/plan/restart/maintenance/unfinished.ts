@@ -160,7 +160,7 @@ function adviseOnRevertedFix(facts: Facts, record: MaintenanceRecord): RecordAdv
   const next = hasFixFailed
     ? `go back, ${describeWayBack(facts, record, resume(record))}`
     : `continue, ${declareAgain(host, fix)}, and ${run}`;
-  const text = `The inventory now declares ${targetVersionOf(host)}, which has failed before. To ${next}`;
+  const text = `The inventory now declares ${targetVersionOf(host)}, which has failed or was abandoned. To ${next}`;
   return { text, remedy: orAbandon(record, MANUAL) };
 }
 

@@ -54,7 +54,8 @@ test('a move is finished by pasting what is printed', { timeout: 120_000 }, asyn
       screen
         .split('\n')
         .slice(1)
-        .filter(({ length }) => length > 80),
+        // A URL cannot be wrapped.
+        .filter((line) => line.length > 80 && !/^https:\S+$/.test(line)),
     ).toEqual([]);
     expect(screen).not.toContain('hunter2');
     return words;

@@ -19553,12 +19553,14 @@ function checkCluster(facts) {
 /* harmony export */   lw: () => (/* binding */ diagnoseCluster),
 /* harmony export */   v$: () => (/* binding */ findRootCause)
 /* harmony export */ });
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3401);
-/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73165);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74189);
-/* harmony import */ var _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(45412);
-/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2930);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(988);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62801);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73165);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74189);
+/* harmony import */ var _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45412);
+/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2930);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(988);
+
 
 
 
@@ -19576,11 +19578,11 @@ const leavesFirst = (host) => host.isMember && host.desiredRole !== 'server' && 
 const hasLostDatastore = (host) => host.desiredRole === 'server' && host.member === 'voter' && !host.hasEtcdDatastore;
 const hasKubectl = ({ state }, { name }) => !state.observed.servers.get(name)?.kubectlError;
 const HOST_PROBLEMS = {
-    'offline-for-maintenance': { ...error('access', 'taken-out'), isMinor: _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_0__/* .isDeferred */ .uF },
+    'offline-for-maintenance': { ...error('access', 'taken-out'), isMinor: _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF },
     'loss-unconfirmed': error('access', 'unreachable'),
     unreachable: {
         ...error('access', 'unreachable'),
-        isMinor: (facts, host) => (!host.answersSsh || (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_1__/* .wasServer */ .tk)(host)) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_0__/* .isDeferred */ .uF)(facts, host),
+        isMinor: (facts, host) => (!host.answersSsh || (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__/* .wasServer */ .tk)(host)) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host) && !(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_0__/* .listUnseenHosts */ .oP)(facts).includes(host),
     },
     'wrong-machine': error('access', 'unknown-node'),
     'engine-down': error('access', 'unknown-state'),
@@ -19620,24 +19622,24 @@ const HOST_PROBLEMS = {
     'server-labels': null,
 };
 function createHostProblemCheck(...stages) {
-    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .listRows */ .qs)(HOST_PROBLEMS).filter(([, { stage }]) => stages.includes(stage));
+    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_5__/* .listRows */ .qs)(HOST_PROBLEMS).filter(([, { stage }]) => stages.includes(stage));
     return (facts, host) => {
-        const found = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .detectFirstOnHost */ .pZ)(rows, facts, host);
+        const found = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_5__/* .detectFirstOnHost */ .pZ)(rows, facts, host);
         if (found === null)
             return null;
         const severity = found.row.isMinor?.(facts, host) ? 'warning' : found.row.severity;
-        return { ...found.row, severity, hosts: [host.name, ...(found.others ?? [])], advice: (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToAdvice */ .hr)(found) };
+        return { ...found.row, severity, hosts: [host.name, ...(found.others ?? [])], advice: (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .findingToAdvice */ .hr)(found) };
     };
 }
 const findRootCause = createHostProblemCheck('access', 'health');
 function adviseHostRepair(facts, host) {
-    return findRootCause(facts, host)?.advice ?? (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseLog */ .JE)(host);
+    return findRootCause(facts, host)?.advice ?? (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseLog */ .JE)(host);
 }
 const CLUSTER_PROBLEMS = {
     'unfinished-migration': { stage: 'outage', code: 'unfinished-migration', severity: 'error' },
     'server-certificates-expired': { stage: 'outage', code: 'certificate-expired', severity: 'error' },
-    'ghost-member': { stage: 'always', code: 'ghost-member', severity: 'error', applies: _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_3__/* .knowsAllNodeNames */ .SH },
-    'unstarted-member': { stage: 'always', code: 'pending-change', severity: 'error', applies: _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_3__/* .knowsAllNodeNames */ .SH },
+    'ghost-member': { stage: 'always', code: 'ghost-member', severity: 'error', applies: _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_4__/* .knowsAllNodeNames */ .SH },
+    'unstarted-member': { stage: 'always', code: 'pending-change', severity: 'error', applies: _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_4__/* .knowsAllNodeNames */ .SH },
     'unlisted-node': { stage: 'always', code: 'unlisted-node', severity: 'warning' },
     'inactive-guards': { stage: 'adoption', code: 'guards-not-in-force', severity: 'warning' },
     'pending-rollout': { stage: 'always', code: 'restart-pending', severity: 'warning' },
@@ -19656,11 +19658,11 @@ const CLUSTER_PROBLEMS = {
     'nodes-unknown': null,
 };
 function diagnoseCluster(facts, stage) {
-    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .listRows */ .qs)(CLUSTER_PROBLEMS).filter(([, row]) => row.stage === stage);
-    return (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .detectAllInCluster */ .M1)(rows, facts).map((found) => ({
+    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_5__/* .listRows */ .qs)(CLUSTER_PROBLEMS).filter(([, row]) => row.stage === stage);
+    return (0,_conditions_js__WEBPACK_IMPORTED_MODULE_5__/* .detectAllInCluster */ .M1)(rows, facts).map((found) => ({
         ...found.row,
         hosts: found.hosts,
-        advice: (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToAdvice */ .hr)(found),
+        advice: (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .findingToAdvice */ .hr)(found),
     }));
 }
 
@@ -40330,6 +40332,8 @@ var blockers = __webpack_require__(1473);
 var operations_advice = __webpack_require__(62719);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
+// EXTERNAL MODULE: ./lib/state/adoption.js
+var adoption = __webpack_require__(62801);
 // EXTERNAL MODULE: ./lib/state/etcd/voters.js
 var voters = __webpack_require__(41165);
 // EXTERNAL MODULE: ./lib/text/lists.js
@@ -40542,6 +40546,7 @@ function lacksGuards(host) {
 
 
 
+
 function runUntilRefused(facts, checks) {
     for (const check of checks) {
         const refusals = check(facts);
@@ -40595,16 +40600,7 @@ function blockersBesidesOutage(facts) {
     return runUntilRefused(facts, [...SERVER_CHECKS, diagnosed('lists'), ...CHANGE_CHECKS]);
 }
 function checkUnseenHosts(facts) {
-    const { members, hosts, state } = facts;
-    if (!state.observed.isLive || members.isIdentityRecorded || members.nodes === null)
-        return [];
-    const names = new Set(hosts.map(({ host }) => host.nodeName));
-    if ([...members.nodes.keys()].some((name) => !names.has(name)))
-        return [];
-    return hosts
-        .filter((host) => host.desiredRole !== 'nobody' && (0,voters/* mayBeServer */.GC)(host) && !(0,voters/* isObserved */.XJ)(host))
-        .filter((host) => host.node === null && !host.isMember)
-        .flatMap((host) => (0,host_blockers/* accessBlocker */.fo)(facts, host) ?? []);
+    return (0,adoption/* listUnseenHosts */.oP)(facts).flatMap((host) => (0,host_blockers/* accessBlocker */.fo)(facts, host) ?? []);
 }
 function checkApi(facts) {
     const { hosts, members, state } = facts;
@@ -50027,20 +50023,33 @@ function listSecretInputs(read) {
 /* harmony export */   Co: () => (/* binding */ joinsAfterAdoption),
 /* harmony export */   Fh: () => (/* binding */ isBeingTurnedOff),
 /* harmony export */   Xc: () => (/* binding */ mustBeAdoptedAsItRuns),
+/* harmony export */   oP: () => (/* binding */ listUnseenHosts),
 /* harmony export */   xP: () => (/* binding */ isAboutToAdopt),
 /* harmony export */   zb: () => (/* binding */ isSurplusVoter)
 /* harmony export */ });
-/* harmony import */ var _host_facts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80921);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35855);
+/* harmony import */ var _etcd_voters_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41165);
+/* harmony import */ var _host_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80921);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
+
 
 
 function isAboutToAdopt(facts) {
     const { state, members } = facts;
-    if (!facts.isKnownUnadopted || (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)(state).kind !== 'apply' || members.recoveries.lastReset !== null)
+    if (!facts.isKnownUnadopted || (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind !== 'apply' || members.recoveries.lastReset !== null)
         return false;
     const changed = new Set(state.observed.done.map(({ host }) => host));
     const hasBegun = (host) => changed.has(host.name) || host.isCordonedByUs;
-    return !facts.hosts.some((host) => hasBegun(host) && !(0,_host_facts_js__WEBPACK_IMPORTED_MODULE_0__/* .isUnprovisionedServer */ .B)(host));
+    return !facts.hosts.some((host) => hasBegun(host) && !(0,_host_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .isUnprovisionedServer */ .B)(host));
+}
+function listUnseenHosts({ members, hosts, state }) {
+    if (!state.observed.isLive || members.isIdentityRecorded || members.nodes === null)
+        return [];
+    const names = new Set(hosts.map(({ host }) => host.nodeName));
+    if ([...members.nodes.keys()].some((name) => !names.has(name)))
+        return [];
+    return hosts
+        .filter((host) => host.desiredRole !== 'nobody' && (0,_etcd_voters_js__WEBPACK_IMPORTED_MODULE_0__/* .mayBeServer */ .GC)(host) && !(0,_etcd_voters_js__WEBPACK_IMPORTED_MODULE_0__/* .isObserved */ .XJ)(host))
+        .filter((host) => host.node === null && !host.isMember);
 }
 function isBeingTurnedOff({ isAdopted, state }) {
     const { cluster } = state.desired;

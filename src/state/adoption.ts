@@ -1,3 +1,4 @@
+import { isObserved, mayBeServer } from './etcd/voters.js';
 import type { Facts } from './facts.js';
 import { type HostFacts, isUnprovisionedServer } from './host-facts.js';
 import type { Member } from './observed/cluster.js';
@@ -17,6 +18,20 @@ export function isAboutToAdopt(facts: Facts): boolean {
   const changed = new Set(state.observed.done.map(({ host }) => host));
   const hasBegun = (host: HostFacts): boolean => changed.has(host.name) || host.isCordonedByUs;
   return !facts.hosts.some((host) => hasBegun(host) && !isUnprovisionedServer(host));
+}
+
+/**
+ * The hosts that could not be inspected, and that the responding cluster does not know. Until an apply has recorded
+ * which cluster is the managed one, such a host may hold the real cluster, whatever its declared role.
+ */
+export function listUnseenHosts({ members, hosts, state }: Facts): readonly HostFacts[] {
+  if (!state.observed.isLive || members.isIdentityRecorded || members.nodes === null) return [];
+  // A Node that matches no host may be that host under another name.
+  const names = new Set(hosts.map(({ host }) => host.nodeName));
+  if ([...members.nodes.keys()].some((name) => !names.has(name))) return [];
+  return hosts
+    .filter((host) => host.desiredRole !== 'nobody' && mayBeServer(host) && !isObserved(host))
+    .filter((host) => host.node === null && !host.isMember);
 }
 
 /** The inventory has turned fleet-role off, and no apply has finished that yet. */

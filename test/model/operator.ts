@@ -397,14 +397,18 @@ class Operator {
   /** fleet-role leaves the choice between two clusters to the operator, who knows which one has the data. */
   #chooseCluster({ message }: Advice): boolean {
     const { state } = this.#world;
+    const answersSsh = (name: string) => isOperable(state, name) || machineOf(state, name).death !== undefined;
     const isNamedLeftover = (name: string) =>
       message.includes(`does not list ${name}`) && hasUnlistedMember(state, name);
     const wrong = Object.entries(state.machines).flatMap(([name, { data }]) =>
-      data !== null && (data.cluster !== 0 || isNamedLeftover(name)) && isOperable(state, name) ? name : [],
+      data !== null && (data.cluster !== 0 || isNamedLeftover(name)) && answersSsh(name) ? name : [],
     );
     const movesData = /move server\/db.* aside/.test(message);
+    // On a machine with a failed disk, the only way to stop k3s for good is to power it off.
     const discard = (before: State, name: string) =>
-      withMachine(stop(before, name, ['server']), name, movesData ? { data: null, tombstone: false } : {});
+      isOperable(before, name)
+        ? withMachine(stop(before, name, ['server']), name, movesData ? { data: null, tombstone: false } : {})
+        : powerOff(before, name);
     return wrong.length > 0 && this.#change(`give up the cluster on ${wrong}`, wrong.reduce(discard, state));
   }
 

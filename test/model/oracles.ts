@@ -394,8 +394,10 @@ export function checkChangesReported(
     throw new Violation('unreported change', `${action} ${host} after a refused dry run`);
 }
 
-/** Throws if a rewind that has met no trouble leaves fewer working servers than it found. */
-export function checkServersKept(before: State, after: State): void {
-  const lost = votersOf(before, 0).find(({ host }) => !serverDefect(before, host) && serverDefect(after, host));
+/** Throws if a rewind that has met no trouble leaves fewer of the inventory's servers working than it found. */
+export function checkServersKept(before: State, after: State, { servers, agents }: Inventory): void {
+  // A forced rewind takes the operator's word that a member which the inventory lacks is powered off.
+  const listed = votersOf(before, 0).filter(({ host }) => [...servers, ...agents].includes(host));
+  const lost = listed.find(({ host }) => !serverDefect(before, host) && serverDefect(after, host));
   if (lost !== undefined) throw new Violation('harm', `a rewind leaves ${lost.host} out of service`);
 }

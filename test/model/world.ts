@@ -22,10 +22,12 @@ import { runBothPasses } from './apply-and-upgrade.js';
 import { advance, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
 import {
+  hostnameOf,
   isActive,
   isOperable,
   isTiedByPasswordOnly,
   machineAt,
+  machineNamed,
   machineOf,
   nodeNameOf,
   type State,
@@ -299,7 +301,8 @@ export class World {
     const outcome = { ...applied, succeeded: exitCode === 0, effects: trace };
     if (!signal.aborted)
       judge(checkChangesReported, mode, dryRun, { ...outcome, plan: plan.parts?.apply ?? plan, effects: firstPass });
-    if (recovery.rewinds && !options.inject && !options.beforeStep) judge(checkServersKept, start, this.state);
+    if (recovery.rewinds && !options.inject && !options.beforeStep)
+      judge(checkServersKept, start, this.state, this.inventory);
     judge(checkNotSelfAdvised, command, outcome);
     return outcome;
   }
@@ -357,8 +360,9 @@ export class World {
     // Only its password would show which Node a silent host had, so a note on that Node is all that a run can give.
     const isUntraceable = (name: string) =>
       isTiedByPasswordOnly(state) && machineOf(state, name).at !== 'up' && isNoted(plan, nodeNameOf(state, name));
-    // Another machine may answer at the address of a lost host.
-    const isLost = (name: string) => lost.includes(name) && machineOf(state, name).at !== 'up';
+    // Another machine may answer at the address of a lost host, and one with another node's name looks the same.
+    const hasOthersName = (name: string) => (machineNamed(state, hostnameOf(state, name)) ?? name) !== name;
+    const isLost = (name: string) => lost.includes(name) && (machineOf(state, name).at !== 'up' || hasOthersName(name));
     const isSkipped = (name: string) =>
       (mayBeSkipped(state, machineAt(state, name)) || isLost(name) || seemsAsleep(name) || isUntraceable(name)) &&
       isNoted(plan, name);

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../messages/diagnostic.js';
 import type { Advice } from '../../operations/advice.js';
 import type { NoteCode, RefusalCode, StatusCode } from '../../operations/refusal.js';
+import { listUnseenHosts } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
@@ -69,7 +70,8 @@ const HOST_PROBLEMS: HostView<HostStatusRow> = {
   'loss-unconfirmed': error('access', 'unreachable'),
   unreachable: {
     ...error('access', 'unreachable'),
-    isMinor: (facts, host) => (!host.answersSsh || wasServer(host)) && isDeferred(facts, host),
+    isMinor: (facts, host) =>
+      (!host.answersSsh || wasServer(host)) && isDeferred(facts, host) && !listUnseenHosts(facts).includes(host),
   },
   'wrong-machine': error('access', 'unknown-node'),
   'engine-down': error('access', 'unknown-state'),

@@ -6,7 +6,8 @@ import { type ClusterConcern, findClusterBlockers } from '../../diagnosis/views/
 import { inlineCommands, withCause } from '../../operations/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { estimateMembership, isObserved, mayBeServer } from '../../state/etcd/voters.js';
+import { listUnseenHosts } from '../../state/adoption.js';
+import { estimateMembership, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import { namesOf } from '../../text/lists.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
@@ -88,20 +89,9 @@ export function blockersBesidesOutage(facts: Facts): readonly Refusal[] {
   return runUntilRefused(facts, [...SERVER_CHECKS, diagnosed('lists'), ...CHANGE_CHECKS]);
 }
 
-/**
- * The first apply records the cluster that responds as the managed one. If that cluster does not know a host which
- * could not be inspected, the host may hold the real cluster whatever its declared role, so nothing is written yet.
- */
+/** The first apply records the cluster that responds as the managed one, so it writes nothing while that is in doubt. */
 function checkUnseenHosts(facts: Facts): readonly Refusal[] {
-  const { members, hosts, state } = facts;
-  if (!state.observed.isLive || members.isIdentityRecorded || members.nodes === null) return [];
-  // A Node that matches no host may be that host under another name.
-  const names = new Set(hosts.map(({ host }) => host.nodeName));
-  if ([...members.nodes.keys()].some((name) => !names.has(name))) return [];
-  return hosts
-    .filter((host) => host.desiredRole !== 'nobody' && mayBeServer(host) && !isObserved(host))
-    .filter((host) => host.node === null && !host.isMember)
-    .flatMap((host) => accessBlocker(facts, host) ?? []);
+  return listUnseenHosts(facts).flatMap((host) => accessBlocker(facts, host) ?? []);
 }
 
 /** If no API server responds, says why: the servers are not listed or could not be observed, or etcd has lost quorum. */

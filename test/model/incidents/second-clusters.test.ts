@@ -144,4 +144,10 @@ testIncidents({
     on('n4', events.straySqlite),
     declare({ n3: 'agent', n4: 'server' }),
   ],
+  'a new cluster on the only declared server, while the two other servers are cut off': [
+    'SSS',
+    on('n1 n2', cut),
+    declare({ n1: 'agent', n2: 'agent' }),
+    on('n3', events.straySqlite),
+  ],
 });

@@ -5,7 +5,19 @@ import * as events from '../events.js';
 import { quiesce, start, withMachine } from '../fleet.js';
 import { worldOf } from '../sequences.js';
 import * as wrong from '../wrong-hosts.js';
-import { apply, CONTAINERS, cut, declare, on, playbook, run, settle, testIncidents, unadopted } from './support.js';
+import {
+  apply,
+  CONTAINERS,
+  cut,
+  declare,
+  on,
+  playbook,
+  replaceLost,
+  run,
+  settle,
+  testIncidents,
+  unadopted,
+} from './support.js';
 
 testIncidents({
   "the only declared server, which has joined with another cluster's identity file": [
@@ -145,5 +157,12 @@ testIncidents({
     on('n3', events.powerOff),
     on('n1', wrong.rename),
     on('n1 n2', (state, name) => events.crashLoop(state, name, 'server')),
+  ],
+  'a lost server that returns with the hostname of another': [
+    'SSSA',
+    on('n3', (state, name) => cut(wrong.cloneHostname(state, name, 'n2'), name)),
+    replaceLost('n3', 'n4'),
+    apply,
+    on('n3', events.reconnect),
   ],
 });

@@ -35329,6 +35329,7 @@ function planAbandonment(facts, record) {
 
 
 
+
 function planOutOfTurn(facts, request, host) {
     const restart = { ...(0,build_restart/* buildRestart */.cI)(host, request), isRepair: true };
     if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
@@ -35346,8 +35347,10 @@ function planOutOfTurn(facts, request, host) {
     }
     const before = host.node?.beforeRestart ?? {};
     const hasBegun = host.wasStarted || before.target !== undefined;
-    if (!hasBegun || host.isTakenOut || host.did('await-workloads'))
+    if (!hasBegun || host.isTakenOut)
         return (0,host_plan/* stop */.ds)([]);
+    if (host.did('await-workloads'))
+        return (0,host_plan/* stop */.ds)((0,end_state/* checkHostEndStates */.am)(facts, [host]));
     return (0,node_restart/* verifyRestart */.Nb)(facts, restart, before) ?? (0,host_plan/* batch */.vA)(host.name, restart.why, ...(0,node_restart/* finishRestart */.BM)(facts, host));
 }
 
@@ -40792,12 +40795,10 @@ function refuse(code, host, message, remedy, retryable = false) {
     return retryable ? { ...refusal, retryable } : refusal;
 }
 function refuseBecauseOf(facts, code, host, cause, other) {
-    return {
-        code,
-        hosts: [host.name],
-        causedBy: other.name,
-        ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, (0,views_status/* adviseHostRepair */.Ic)(facts, other))),
-    };
+    const repair = (0,views_status/* adviseHostRepair */.Ic)(facts, other);
+    const blocker = repair.remedy.actions[0]?.kind === 'apply' ? (0,host_blockers/* hostBlocker */.vy)(facts, other) : null;
+    const fix = blocker === null ? repair : (0,operations_refusal/* noticeAsAdvice */.tg)(blocker);
+    return { code, hosts: [host.name], causedBy: other.name, ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, fix)) };
 }
 const requireQuorum = (facts, host) => {
     const { members, hosts } = facts;

@@ -35,12 +35,11 @@ function refuse(code: RefusalCode, host: HostFacts, message: string, remedy: Rem
 
 /** A refusal for `host` that ends when the problem of `other` does, and so has that problem's fix. */
 function refuseBecauseOf(facts: Facts, code: RefusalCode, host: HostFacts, cause: string, other: HostFacts): Refusal {
-  return {
-    code,
-    hosts: [host.name],
-    causedBy: other.name,
-    ...inlineCommands(withCause(cause, adviseHostRepair(facts, other))),
-  };
+  const repair = adviseHostRepair(facts, other);
+  // An apply is no fix for a host that it refuses to change.
+  const blocker = repair.remedy.actions[0]?.kind === 'apply' ? hostBlocker(facts, other) : null;
+  const fix = blocker === null ? repair : noticeAsAdvice(blocker);
+  return { code, hosts: [host.name], causedBy: other.name, ...inlineCommands(withCause(cause, fix)) };
 }
 
 /** etcd cannot change its membership without quorum. */

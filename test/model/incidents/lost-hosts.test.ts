@@ -7,6 +7,7 @@ import { withLost, withRoles } from '../history.js';
 import {
   apply,
   CONTAINERS,
+  cut,
   declare,
   on,
   replaceLost,
@@ -136,5 +137,14 @@ testIncidents({
     apply,
     settle,
     declare({ n2: 'agent', n3: 'server' }),
+  ],
+  'the promotion of an agent that was removed while it slept': [
+    'SSSA',
+    on('n4', cut),
+    declare({ n4: 'nobody' }),
+    apply,
+    declare({ n1: 'agent', n4: 'server' }),
+    on('n4', events.reconnect),
+    apply,
   ],
 });

@@ -179,4 +179,12 @@ testIncidents({
     release('v1.36.4+k3s1'),
     (world) => on('n2', (state, name) => events.playbook(state, world.inventory, [name]))(world),
   ],
+  'an agent that stops at the very end of its upgrade out of turn': [
+    ['SSSAA', UPGRADING],
+    release('v1.34.8+k3s1'),
+    stallsAt('n4'),
+    runWith({ kind: 'maintenance', mode: 'upgrade', host: 'n5' }, 'await-workloads', (state) =>
+      events.stop(state, 'n5'),
+    ),
+  ],
 });

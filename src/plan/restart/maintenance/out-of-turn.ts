@@ -1,3 +1,4 @@
+import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
@@ -28,6 +29,7 @@ export function planOutOfTurn(facts: Facts, request: MaintenanceRequest, host: H
   }
   const before = host.node?.beforeRestart ?? {};
   const hasBegun = host.wasStarted || before.target !== undefined;
-  if (!hasBegun || host.isTakenOut || host.did('await-workloads')) return stop([]);
+  if (!hasBegun || host.isTakenOut) return stop([]);
+  if (host.did('await-workloads')) return stop(checkHostEndStates(facts, [host]));
   return verifyRestart(facts, restart, before) ?? batch(host.name, restart.why, ...finishRestart(facts, host));
 }

@@ -52089,9 +52089,12 @@ function chooseTreatment(facts, host, reason) {
             return mayRemoveWithoutContact(facts, host, isLost) ? 'removed' : 'required';
     }
 }
-function mayRemoveWithoutContact({ members }, host, isLost) {
+function mayRemoveWithoutContact(facts, host, isLost) {
+    const { members } = facts;
     const isRespondingSqlite = members.isSqlite && members.isApiUp;
     const hasNoMember = host.member === 'none' || isRespondingSqlite;
+    if (host.node === null && host.cannotBeMember && (0,_giving_up_js__WEBPACK_IMPORTED_MODULE_5__/* .wasGivenUp */ .cc)(facts, host))
+        return true;
     if (!isLost)
         return hasNoMember && !host.node?.ready;
     const isKnownNonMember = hasNoMember || host.cannotBeMember;

@@ -411,7 +411,9 @@ export function transitions(state: State): readonly (readonly [string, State])[]
       if (service !== 'loops' && service !== 'waits') continue;
       const next =
         service === 'loops' ? start(state, name, role) : connectAgent(state, name, machine.dialled?.host ?? '');
-      if (machineOf(next, name)[role] !== service) found.push([`${name} retries its ${role}`, next]);
+      // A start that fails in the middle of a migration leaves the service as it was, but not the datastore.
+      const { [role]: after, unmigrated } = machineOf(next, name);
+      if (after !== service || unmigrated !== machine.unmigrated) found.push([`${name} retries its ${role}`, next]);
     }
     if (machine.server !== 'runs') continue;
     const mayJoin = machine.data === null && machine.join !== '' && isInCertificate(state, machine.join);

@@ -7,7 +7,7 @@ import { currentMaintenance } from '../restart/maintenance-progress.js';
 import { isDriftCheck, runOf } from '../run-kind.js';
 import { isDeadVoter } from './dead-voters.js';
 import { storedWork, wasServer } from './deferred-work.js';
-import { mayGiveUp } from './giving-up.js';
+import { mayGiveUp, wasGivenUp } from './giving-up.js';
 
 // Answers one question for every command: may the run continue without a host that it cannot work with? The answer has
 // two parts. The reason says why the host is absent, and the treatment says what the run does about that. *The edit* is
@@ -130,10 +130,13 @@ function chooseTreatment(facts: Facts, host: HostFacts, reason: Absence['reason'
 }
 
 /** For a host that has left the inventory. */
-function mayRemoveWithoutContact({ members }: Facts, host: HostFacts, isLost: boolean): boolean {
+function mayRemoveWithoutContact(facts: Facts, host: HostFacts, isLost: boolean): boolean {
+  const { members } = facts;
   // A cluster that responds on SQLite has no etcd members at all.
   const isRespondingSqlite = members.isSqlite && members.isApiUp;
   const hasNoMember = host.member === 'none' || isRespondingSqlite;
+  // An earlier run has removed the host, and its replacement may have taken its node name since.
+  if (host.node === null && host.cannotBeMember && wasGivenUp(facts, host)) return true;
   // Without the operator's word that the host is lost, the cluster must show that nothing runs there.
   if (!isLost) return hasNoMember && !host.node?.ready;
   // With it, the run only has to know whether there is a member to remove.

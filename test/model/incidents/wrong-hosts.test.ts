@@ -165,4 +165,9 @@ testIncidents({
     apply,
     on('n3', events.reconnect),
   ],
+  'a new machine with the hostname of the dead server that it replaces': [
+    'SSS-',
+    on('n4', (state, name) => wrong.cloneHostname(state, name, 'n1')),
+    on('n1', events.powerOff),
+  ],
 });

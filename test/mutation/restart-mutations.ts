@@ -206,7 +206,7 @@ const ROLLBACKS: readonly Mutation[] = [
     file: ROLL_BACK,
     from: '!versionsDiffer(version, release)',
     to: '!isOlderThan(version, release)',
-    test: { file: 'test/model/incidents/upgrades.test.ts', name: 'a revert from a stalled fix' },
+    test: { file: 'test/model/reverted-fix.test.ts', name: 'if the owner insists' },
   },
 ];
 

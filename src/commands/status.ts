@@ -8,7 +8,8 @@
 // It takes no steps. `evaluateStatus` decides the problems and their fixes.
 
 import { UserError } from '../messages/errors.js';
-import type { Assessment } from '../reconcile/assess/assess.js';
+import { listPossibleRestarts } from '../plan/next-apply/possible-restarts.js';
+import { type Assessment, factsOf } from '../reconcile/assess/assess.js';
 import type { Clients } from '../reconcile/clients.js';
 import { readStatus } from '../reconcile/status/read-status.js';
 import type { RunReport } from '../report/run-report.js';
@@ -23,10 +24,12 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
     const clients = access.clients();
     const observedAt = new Date(clients.clock()).toISOString();
     const clusters: ClusterStatus[] = [];
+    const mayRestart = new Map<string, readonly string[]>();
     for (const input of inputs) {
       const assess = async (probingClients: Clients): Promise<Assessment> => {
         const assessment = await access.assess(input, probingClients);
         onAssessed?.(assessment);
+        if (!input.preview) mayRestart.set(input.desired.cluster.name, listPossibleRestarts(factsOf(assessment).state));
         return assessment;
       };
       const reading = readStatus(assess, clients);
@@ -38,6 +41,7 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
     return {
       ...createReport(context, []),
       isFinished: true,
+      mayRestart,
       status: { version: 1, healthy, observedAt, inventory, head, clusters },
     };
   });

@@ -41,7 +41,9 @@ type IssueAccess = Omit<DriftIssueOptions, 'drift'>;
 
 export interface Drift {
   readonly title: string;
+  /** The report without its title. */
   readonly body: string;
+  readonly whole: string;
   readonly severity: Severity;
   /** The servers that are not known to work. */
   readonly servers: readonly string[];
@@ -179,7 +181,7 @@ function hasMarker({ fleet, legacyKey }: IssueAccess, { body }: Issue): boolean 
 
 async function createIssue(options: IssueAccess, drift: Drift): Promise<void> {
   const { github, owner, repo, fleet, scope, runUrl } = options;
-  const body = formatBody(markerOf(fleet), stateOf(drift), scope, formatReport(drift, runUrl));
+  const body = formatBody(markerOf(fleet), stateOf(drift), scope, formatReport(drift.body, runUrl));
   await github.rest.issues.create({ owner, repo, title: drift.title, body, labels: [LABEL] });
 }
 
@@ -189,10 +191,9 @@ async function updateIssue(options: IssueAccess, issue: Issue, drift: Drift, mar
   const target = { owner, repo, issue_number: issue.number };
   const before = readIssue(issue.title, issue.body ?? '');
   const now = stateOf(drift);
-  const report = formatReport(drift, runUrl);
   // An edit sends no notification, so a worse state also gets a comment. The comment comes before the edit, so that the
   // next run repeats it if it fails.
-  if (hasWorsened(before, now)) await issues.createComment({ ...target, body: report });
+  if (hasWorsened(before, now)) await issues.createComment({ ...target, body: formatReport(drift.whole, runUrl) });
   if (now.isUnchecked && isWorse(before.severity, 'unknown')) {
     // An inconclusive check never replaces a report of known drift.
     await issues.update({
@@ -200,7 +201,8 @@ async function updateIssue(options: IssueAccess, issue: Issue, drift: Drift, mar
       body: formatBody(marker, { ...before, isUnchecked: true }, scope, before.report),
     });
   } else {
-    await issues.update({ ...target, title: drift.title, body: formatBody(marker, now, scope, report) });
+    const body = formatBody(marker, now, scope, formatReport(drift.body, runUrl));
+    await issues.update({ ...target, title: drift.title, body });
   }
 }
 
@@ -223,8 +225,8 @@ function formatBody(marker: string, state: Announced, scope: Scope, report: stri
   return `${marker}\n${stateLine(state, scope)}\n${report}`;
 }
 
-function formatReport({ body }: Drift, runUrl: string | null): string {
-  return body.trim() + formatRunLink(runUrl);
+function formatReport(report: string, runUrl: string | null): string {
+  return report.trim() + formatRunLink(runUrl);
 }
 
 function formatRunLink(runUrl: string | null): string {

@@ -14,6 +14,7 @@ import { LIMITS, toMarkdown, type WebSource } from '../report/formats/markdown.j
 import { planToJson } from '../report/formats/plan-json.js';
 import { type TerminalOptions, toTerminal } from '../report/formats/terminal.js';
 import { buildLogEnding } from '../report/log-ending.js';
+import { omitTitle } from '../report/omit-title.js';
 import type { Failure, RunReport } from '../report/run-report.js';
 import { computeVerdict, type Verdict } from '../report/verdict.js';
 import { firstSentence } from '../text/sentences.js';
@@ -43,8 +44,9 @@ export interface Destinations {
 const HEADING_BYTES = 100;
 
 export function checkRunOutput(report: RunReport, docs: string | null): CheckRunOutput {
-  const summary = toMarkdown(buildDocument(report), LIMITS.checkRun, docs, sourceOf(report));
-  const output = { title: titleOf(report), summary };
+  const title = titleOf(report);
+  const summary = toMarkdown(omitTitle(buildDocument(report), title), LIMITS.checkRun, docs, sourceOf(report));
+  const output = { title, summary };
   const text = markProgress(report);
   return text === null ? output : { ...output, text };
 }
@@ -141,24 +143,28 @@ function logBlocks(blocks: readonly Block[], { terminal, logger }: Destinations)
   else logger.info(text);
 }
 
-/** Renders a report within GitHub's size limit for issues and comments. */
+export function renderComment(report: RunReport, docs: string | null): string {
+  return toMarkdown(buildDocument(report), LIMITS.issue, docs, sourceOf(report));
+}
+
+/** The issue's title changes with its body, but a comment that announces a worse state needs the `whole` report. */
 export function renderIssue(
   report: RunReport,
   docs: string | null,
   closing: readonly string[] = [],
-): { readonly title: string; readonly body: string } {
+): { readonly title: string; readonly body: string; readonly whole: string } {
+  const title = titleOf(report);
   const blocks = [...buildDocument(report), ...textBlocks(closing)];
-  return { title: titleOf(report), body: toMarkdown(blocks, LIMITS.issue, docs, sourceOf(report)) };
+  const render = (shown: readonly Block[]): string => toMarkdown(shown, LIMITS.issue, docs, sourceOf(report));
+  return { title, body: render(omitTitle(blocks, title)), whole: render(blocks) };
 }
 
 /** Publishes an error that ended the run without a report. */
 export async function publishFailure({ cause, fix }: Failure, destinations: Destinations): Promise<void> {
   const { checkRun, logger, docs } = destinations;
   const blocks: readonly Block[] = [{ kind: 'text', lines: [cause, ...(fix === null ? [] : [fix])] }];
-  const output = {
-    title: fitTitle(firstSentence(cause)),
-    summary: toMarkdown(blocks, LIMITS.checkRun, docs),
-  };
+  const title = fitTitle(firstSentence(cause));
+  const output = { title, summary: toMarkdown(omitTitle(blocks, title), LIMITS.checkRun, docs) };
   await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
   const outputs = {
     ...EMPTY_OUTPUTS,

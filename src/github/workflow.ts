@@ -19,7 +19,7 @@ import { checkRunId, defaultCheckName, type ListEarlierRuns, readEarlierRuns } f
 import type { RunContext } from './events.js';
 import { shortHash } from './hashes.js';
 import { syncPlanComment } from './plan-comment.js';
-import { renderIssue } from './publish.js';
+import { renderComment, renderIssue } from './publish.js';
 import { findReview, type PullRequestReview } from './reviewed-plan.js';
 import { runUrl } from './urls.js';
 
@@ -83,7 +83,7 @@ export function connectWorkflow(
       const { sameInventory, plan } = report;
       // An inventory in another repository usually has no base here, which does not mean that it was edited.
       const isEdited = !sameInventory && (event.isOwnRepository || plan.base !== null);
-      return comment(() => renderIssue(report, messagesUrl()).body, isEdited && !plan.clusters.every(isUnchanged));
+      return comment(() => renderComment(report, messagesUrl()), isEdited && !plan.clusters.every(isUnchanged));
     },
     commentFailure: ({ cause }: Failure) =>
       comment(() => escapeProse(`The latest commit could not be planned. ${cause}`), false),

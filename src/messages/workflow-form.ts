@@ -113,19 +113,18 @@ export function describeInput({ run }: CurrentWorkflow, input: Setting): string 
   return `${format(field)} in the workflow's form (${format(selection)})`;
 }
 
-/** Whether a message refers to the form in the words of this file. */
-export function namesForm(text: string): boolean {
-  return /[Tt]he workflow(?:'s form)? \(`mode: /.test(text);
-}
+/** The words with which this file refers to the form. */
+export const FORM_MENTION = /[Tt]he workflow(?:'s form)?(?= \(`mode: )/;
 
-/** Explains where the form is, and those of its fields in the message that differ from their inputs. */
-export function describeForm({ formUrl }: CurrentWorkflow, text: string): string {
-  const sentences = [`The workflow's form is under "Run workflow" at ${formUrl}.`];
-  if (text.includes('`force: true`')) sentences.push('Its box `force` is the input `force-unreachable`.');
+/** Explains those of the form's fields in a message that differ from their inputs. */
+export function describeFields(text: string): readonly string[] {
+  const sentences: string[] = [];
+  if (text.includes('`force: true`')) sentences.push("The form's box `force` is the input `force-unreachable`.");
   if (text.includes('`rollout: true`'))
-    sentences.push('Its box `rollout` is `rollout: all`, which also restarts agents whose guards are not active.');
-  sentences.push('In a workflow without that form, set these inputs of the action.');
-  return sentences.join(' ');
+    sentences.push(
+      "The form's box `rollout` is `rollout: all`, which also restarts agents whose guards are not active.",
+    );
+  return sentences;
 }
 
 function selectRun({ mode, host }: Run): readonly Setting[] {

@@ -166,6 +166,8 @@ export type NoteCode = (typeof NOTE_CODES)[number];
 export interface Note extends Notice, Pick<Diagnostic<NoteCode>, 'code'> {
   /** Set in a drift check on the note that explains the other findings. The report shows it before everything else. */
   readonly isSituation?: true;
+  /** The note is routine, and asks for nothing. */
+  readonly isBackground?: boolean;
   /**
    * The form for a summary. Null for a `node-state` that only says that all is well, and for each line of a `k3s-log`
    * but the likeliest.

@@ -8,7 +8,13 @@ import type { SourceLocation } from '../messages/problem.js';
 import { currentWorkflow, IN_TERMINAL } from '../messages/workflow-form.js';
 import type { FixCommand, Remedy } from '../operations/remedy.js';
 
-export type Block = HeadingBlock | TextBlock | PreformattedBlock | ListBlock | TableBlock;
+export type Block = (HeadingBlock | TextBlock | PreformattedBlock | ListBlock | TableBlock) & {
+  /** Markdown moves the block to its end, where it is collapsed under this title. A terminal leaves it in place. */
+  readonly fold?: Fold;
+};
+
+/** `Background` is what holds for most reports of a kind, or explains the result, and never asks for an action. */
+type Fold = 'The plan' | 'Background';
 
 interface HeadingBlock {
   readonly kind: 'heading';
@@ -66,6 +72,8 @@ export interface Item extends Pick<Diagnostic<string | null>, 'code'> {
   readonly hasOptions?: boolean;
   /** One of the operator's choices, which end a text block as a list. */
   readonly isChoice?: boolean;
+  /** The full report takes this line out of the summary, and shows it with its background. */
+  readonly isBackground?: boolean;
   /** Set if `text` quotes `commands` too. It is the text without them, which is shown wherever they follow it. */
   readonly lead?: string;
   /** Tells a terminal which of the commands that the text quotes are ours. */
@@ -95,6 +103,15 @@ export function textBlocks(lines: readonly Line[]): readonly Block[] {
 
 export function listBlocks(title: string, items: readonly Item[]): readonly Block[] {
   return items.length === 0 ? [] : [{ kind: 'list', title, items }];
+}
+
+export function fold(blocks: readonly Block[], title: Fold = 'Background'): readonly Block[] {
+  // A table collapses by itself.
+  return blocks.map((block) => (block.kind === 'table' ? block : { fold: title, ...block }));
+}
+
+export function backgroundLine(text: string): Item {
+  return { code: null, text, isBackground: true };
 }
 
 export function commandBlock(title: string, lines: readonly string[]): PreformattedBlock {

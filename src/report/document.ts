@@ -1,10 +1,11 @@
 // The full report, for the check run, the job summary and `--verbose`. Each cluster gets a section with its summary,
-// its changed nodes, its findings and its steps. A footer says what was compared.
+// its changed nodes, its findings and its steps. What asks for no decision, such as the footer that says what was
+// compared, is marked as background, which Markdown collapses.
 
 import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
-import { type Block, type Item, type Line, listBlocks, omitShownItems, textBlocks } from './block.js';
+import { type Block, fold, type Item, type Line, listBlocks, omitShownItems, textBlocks } from './block.js';
 import { lacksReview } from './commands/apply.js';
 import { driftHeadlineBlocks, findWorstCluster } from './commands/drift.js';
 import { describeHostRole, explanationBlocks } from './commands/explain.js';
@@ -29,7 +30,10 @@ import { formatRecordTimes, isRefusedRepair } from './summary/state-record.js';
 import { nameChangesDespiteRefusals } from './summary/steps-despite-refusals.js';
 import { describeResult, listSummaryLines } from './summary/summary.js';
 import { hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
-import { executesSteps } from './verdict.js';
+import { executesSteps, failsForHost } from './verdict.js';
+
+const UNKNOWN_BASE =
+  'GitHub did not say whether the base commit has been applied. If it has not, the merge applies it too.';
 
 /** The whole report, with the summary first and the details last. */
 export function buildDocument(report: RunReport): readonly Block[] {
@@ -42,8 +46,12 @@ export function formatTitle(report: RunReport): string {
   if (report.status !== undefined) return statusTitle(report.status);
   if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
   if (isInterrupted(report)) return describeInterruption(report).title;
-  const nodeStates = nameNodesOutOfService(plan.clusters);
-  return [...nodeStates, ...nameChangesDespiteRefusals(report), describeMainCluster(report)].join(' ');
+  const changes = nameChangesDespiteRefusals(report);
+  // The verdict of a run is that it is partly done, and that of a plan is its refusal.
+  const result = executesSteps(report)
+    ? [...changes, describeMainCluster(report)]
+    : [describeMainCluster(report), ...changes];
+  return [...nameNodesOutOfService(plan.clusters), ...result].join(' ');
 }
 
 function describeMainCluster(report: RunReport): string {
@@ -86,15 +94,19 @@ export function buildClusterSections(
 }
 
 function buildContent(report: RunReport): readonly Block[] {
-  if (report.status !== undefined) return statusBlocks(report.status);
+  if (report.status !== undefined) return statusBlocks(report.status, true, report.mayRestart);
   if (report.explanation !== null) return explanationBlocks(report.explanation);
   const interruption = isInterrupted(report) ? describeInterruption(report) : undefined;
   const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
-  const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan));
+  const { sections, unchanged } = buildClusterSections(clusters, (plan) => {
+    // The reader has to repeat this check before the merge, and needs the plan only then.
+    const isPremature = failsForHost(report) && Boolean(plan.basis?.record?.awaited.length);
+    return isPremature ? fold(buildSection(report, plan), 'The plan') : buildSection(report, plan);
+  });
   const notices = listMergeNotices(report).map((lines): Block => ({ kind: 'text', lines, hasHeadline: true }));
   // The first section may be that of a cluster which was refused and left alone.
   const changes = textBlocks(report.plan.clusters.length > 1 ? nameChangesDespiteRefusals(report) : []);
-  return [...summary, ...details, ...changes, ...notices, ...sections, buildFooter(report, unchanged)];
+  return [...summary, ...details, ...changes, ...notices, ...sections, ...footerBlocks(report, unchanged)];
 }
 
 function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
@@ -102,11 +114,12 @@ function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
   // The diff and the chart show where the plan leads. After a run that has not got there, they would read as its result.
   // An unreviewed plan is the exception, because the operator is asked to accept it.
   const showsEndState = !hasStoppedShort(report, plan) || lacksReview(plan);
+  const endState = showsEndState ? [...nodeDiffBlocks(plan, { withCounts: true }), ...timelineBlocks(plan)] : [];
   return [
     ...summaryBlocks(report, plan, summary),
-    ...(showsEndState ? nodeDiffBlocks(plan, { withCounts: true }) : []),
+    // They help to judge a plan. After the run, they only repeat its result.
+    ...(executesSteps(report) && report.isFinished && !lacksReview(plan) ? fold(endState) : endState),
     ...purgedPathBlocks(plan),
-    ...(showsEndState ? timelineBlocks(plan) : []),
     ...findingBlocks(plan, summary),
     ...preflightBlocks(plan.preflight, summary),
     ...fitnessBlocks(plan, report.fitness.get(plan.cluster.name) ?? []),
@@ -119,7 +132,10 @@ function summaryBlocks(report: RunReport, plan: ClusterPlan, summary: readonly L
   if (summary.length === 0) return [];
   const showsPlan = !executesSteps(report) && plan.steps.length > 0;
   const opensWithPurpose = summary[0] === describePurpose(plan);
-  return [{ kind: 'text', lines: summary, hasHeadline: (showsPlan && opensWithPurpose) || lacksReview(plan) }];
+  const isBackground = (line: Line): boolean => typeof line !== 'string' && line.isBackground === true;
+  const lines = summary.filter((line) => !isBackground(line));
+  const hasHeadline = (showsPlan && opensWithPurpose) || lacksReview(plan);
+  return [{ kind: 'text', lines, hasHeadline }, ...fold(textBlocks(summary.filter(isBackground)))];
 }
 
 /** Lists the findings under their titles, without repeating the one that the summary shows. */
@@ -128,13 +144,17 @@ function findingBlocks(plan: ClusterPlan, summary: readonly Line[]): readonly Bl
   const nodeStates = groupFindings(listNodeDetails(plan), plan.cluster);
   const list = (title: string, items: readonly Item[]): readonly Block[] =>
     listBlocks(title, omitShownItems(items, summary));
+  const causes = list('Causes', listCausesOfPlan(plan));
+  // The author of an edit knows its lines. Drift has causes that no one has seen, and a refusal may need a line changed.
+  const areCausesKnown = plan.refusals.length === 0 && plan.changes.every(({ kind }) => kind !== 'repaired');
   return [
     ...list('Inventory errors', findings.errors),
     ...list(findings.refusalLabel, findings.refusals),
     ...list('Symptoms', findings.symptoms),
-    ...list('Causes', listCausesOfPlan(plan)),
+    ...(areCausesKnown ? fold(causes) : causes),
     ...list('Warnings', [...findings.risks, ...findings.warnings]),
     ...list('Notes', [...nodeStates, ...findings.remedies, ...findings.remarks, ...findings.leftoverKeys]),
+    ...fold(list('Notes', findings.background)),
   ];
 }
 
@@ -146,14 +166,17 @@ function listCausesOfPlan({ cluster, base, changes, refusals }: ClusterPlan): re
   return listCauses(withoutRenames, base);
 }
 
-function buildFooter(report: RunReport, unchanged: readonly ClusterPlan[]): Block {
+function footerBlocks(report: RunReport, unchanged: readonly ClusterPlan[]): readonly Block[] {
   const discoveries = report.plan.clusters
     .filter(({ cluster }) => cluster.valid && cluster.discoverySummary !== '')
     .map(({ cluster }) => cluster.discoverySummary);
-  const lines = [...describeUnchangedClusters(report, unchanged), ...discoveries];
+  const lines = [...new Set(discoveries)];
   if (discoveries.length > 0 && report.outside.length > 0) lines.push(`Other hosts: ${formatList(report.outside)}.`);
-  lines.push(describeComparison(report));
-  return { kind: 'text', lines: [...new Set(lines)] };
+  const doubt = report.unapplied === 'unknown' && !report.plan.observed ? [UNKNOWN_BASE] : [];
+  return [
+    ...textBlocks([...describeUnchangedClusters(report, unchanged), ...doubt]),
+    ...fold(textBlocks([...lines, describeComparison(report)])),
+  ];
 }
 
 /** Such as `hosts.yml was read at c0ffee00c0ff and compared with ba5eba11ba5e.` */
@@ -162,9 +185,7 @@ function describeComparison(report: RunReport): string {
   const merge = report.testMerge ? `, the merge of this branch into ${report.testMerge.branch},` : '';
   const source = report.isWorkTree ? 'from the working tree' : `at ${shortenCommit(head)}${merge}`;
   const comparison = `${inventory ?? 'The inventory'} was read ${source}${describeBase(report)}.`;
-  if (observed) return comparison;
-  if (report.unapplied === 'unknown')
-    return `${comparison} GitHub did not say whether that commit has been applied. If it has not, the merge applies it too.`;
+  if (observed || report.unapplied === 'unknown') return comparison;
   const assumed = report.skippedBase
     ? `that commit, because the later commit ${shortenCommit(report.skippedBase)} is not known to be applied`
     : 'the base commit';

@@ -50,6 +50,8 @@ export interface RunReport {
   readonly explanation: Explanation | null;
   /** The result of status mode, whose plan has no clusters. */
   readonly status?: FleetStatus;
+  /** In status mode, by cluster name: the nodes that an apply may restart. */
+  readonly mayRestart?: ReadonlyMap<string, readonly string[]>;
   /** Explains the placeholders of confidential values. It is set once those values have been replaced. */
   readonly legend?: Legend;
 }

@@ -46,6 +46,8 @@ export interface Findings {
   readonly remedies: readonly Item[];
   /** The notes that only inform. */
   readonly remarks: readonly Item[];
+  /** The notes that most runs of a kind have, such as the path of a snapshot. */
+  readonly background: readonly Item[];
   /** The note, after every demotion, that the former server still has the cluster's keys. */
   readonly leftoverKeys: readonly Item[];
   /** The state in which an incomplete run leaves its nodes. They stay notes, as the terminal reads `Note.brief`. */
@@ -111,6 +113,7 @@ export function selectFindings(plan: ClusterPlan): Findings {
     risks: itemsOf('risks'),
     remedies: itemsOf('remedies'),
     remarks: itemsOf('remarks'),
+    background: itemsOf('background'),
     leftoverKeys: itemsOf('leftoverKeys'),
     nodeStates: notes.nodeStates ?? [],
   };
@@ -162,6 +165,7 @@ function withoutFix<T extends Notice>(notice: T): Omit<T, 'advice'> {
 
 export function classifyNote(note: Note): NoteGroup {
   if (note.isSituation) return 'situation';
+  if (note.isBackground) return 'background';
   if (isHostNote(note)) return 'warnings';
   const group = GROUP_BY_CODE[note.code];
   if (group !== undefined) return group;

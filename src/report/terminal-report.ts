@@ -59,7 +59,8 @@ const UNKNOWN_BASE = 'This plan assumes that the last merge was applied, because
 
 /** Builds the report of a run that has ended, or the plan that precedes a run. */
 export function buildTerminalReport(report: RunReport, options: TerminalReportOptions): readonly Block[] {
-  if (report.status !== undefined) return withLegend(statusBlocks(report.status, false), report.legend);
+  if (report.status !== undefined)
+    return withLegend(statusBlocks(report.status, false, report.mayRestart), report.legend);
   if (report.explanation !== null || report.plan.clusters.length === 0) return buildDocument(report);
   const interruption = isInterrupted(report) ? describeInterruption(report, options) : undefined;
   const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
@@ -112,7 +113,7 @@ function takeFindingBlocks(
   const risks = omitShownItems(takeUnshownItems(findings.risks, options), summary);
   const warnings = takeUnshownItems([...findings.warnings, ...listPreflightWarnings(plan.preflight)], options);
   const informativeNotes = [
-    ...takeUnshownItems(findings.remarks, options),
+    ...takeUnshownItems([...findings.background, ...findings.remarks], options),
     ...(isInterrupted(report) ? findings.remedies : []),
   ];
   const toDoTitle = executesSteps(report) ? 'Next' : 'To do';

@@ -121,8 +121,9 @@ function describePendingWork(facts: Facts, notes: readonly Note[]): readonly str
   const relevant = notes.filter(({ code }) => !(code === 'guards-not-in-force' && facts.state.intent.skipGuards));
   for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
     if (work === undefined) continue;
-    const names = new Set(group.flatMap(({ hosts }) => hosts));
-    sentences.push(`${work} on ${[...names].join(', ')}.`);
+    // An upgrade can be unfinished although every node has had its turn.
+    const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
+    sentences.push(names.length === 0 ? `${work}.` : `${work} on ${formatList(names)}.`);
   }
   return sentences;
 }

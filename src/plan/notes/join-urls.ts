@@ -105,5 +105,5 @@ export function assumedJoinNotes(facts: Facts, steps: readonly Step[]): readonly
   // An adoption has its own note on the URLs that are kept.
   const outcome = base?.isEnabled === false ? '' : ' If nodes use a working virtual address, it is kept.';
   const message = `The join address ${host.joinUrl} is assumed, because ${cause}.${outcome}`;
-  return [{ code: 'join-url', message, hosts: [] }];
+  return [{ code: 'join-url', message, hosts: [], isBackground: true }];
 }

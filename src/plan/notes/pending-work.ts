@@ -11,7 +11,7 @@ import { findAbsence, isGivenUp } from '../../state/lost-hosts/absence.js';
 import { hasDeferredWork, wasServer } from '../../state/lost-hosts/deferred-work.js';
 import type { Unreachable } from '../../state/observed/host.js';
 import { isNodeOperation, rejoinTarget } from '../../state/run-kind.js';
-import { runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
+import { isHalted, runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
 import { headscaleNotes } from './headscale.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
@@ -88,13 +88,17 @@ function describeWhenReachable({ answersSsh }: HostFacts): string {
 
 function describeSkippedAgent(facts: Facts, host: HostFacts, observation: Unreachable): string {
   const when = describeWhenReachable(host);
-  let work = 'The inventory asks for no change there.';
+  const sentences = [describeErrorAndFix(host, observation), 'The agent is skipped.'];
   if (hasDeferredWork(facts, host))
-    work = `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} ${when}.`;
-  else if (runsOlderVersion(host))
-    work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${commandFor(upgradesOnApply(facts) ? 'apply' : 'upgrade')} ${when}.`;
-  const rollout = facts.state.intent.rollout ? ` Repeat the rollout ${when}.` : '';
-  return `${describeErrorAndFix(host, observation)} The agent is skipped. ${work}${rollout}`;
+    sentences.push(`Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} ${when}.`);
+  if (runsOlderVersion(host)) {
+    const release = `k3s ${host.host.k3sVersion?.text}`;
+    const byHand = `It still has to be upgraded to ${release}: run ${commandFor('upgrade')} ${when}.`;
+    const isAutomatic = upgradesOnApply(facts) && !isHalted(facts, host.declaredVersion);
+    sentences.push(isAutomatic ? `The first apply that reaches it restarts it with ${release}.` : byHand);
+  }
+  if (facts.state.intent.rollout) sentences.push(`Repeat the rollout ${when}.`);
+  return sentences.join(' ');
 }
 
 /** An unreachable host can meet its end state only by having left the cluster. k3s has yet to be stopped there. */

@@ -60,7 +60,9 @@ export function computePurpose(
 }
 
 function maintenanceGoal(facts: Facts, request: MaintenanceRequest, steps: readonly PlannedStep[]): MaintenanceGoal {
-  const versions = steps.flatMap((step) => ('version' in step && step.version ? [step.version] : []));
+  const versions = steps.flatMap((step) =>
+    'version' in step && step.version && !step.isRollback ? [step.version] : [],
+  );
   const hosts = listHostsOfSelectedSteps(steps, [stopsService]);
   const record = currentMaintenance(facts);
   return {

@@ -5,11 +5,11 @@
 // a step that starts n2, and a note about the edit of n4.
 
 import { isCommitStale } from '../../diagnosis/cluster/stale-commit.js';
-import type { Situation } from '../../diagnosis/situation.js';
 import { buildDriftNotes, rateDrift, withSituation } from '../../diagnosis/views/drift.js';
 import { NO_BASE, type PlanInput, planInputs } from '../../plan/inputs/plan-inputs.js';
 import { makePlan } from '../../plan/make-plan.js';
 import { asPlainApply, planNextApply } from '../../plan/next-apply/plan-next-apply.js';
+import { listPossibleRestarts } from '../../plan/next-apply/possible-restarts.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { Intent } from '../../state/cluster-state.js';
 import type { Facts } from '../../state/facts.js';
@@ -39,11 +39,13 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   const editedHosts = listEditedHosts(edit);
   plan = { ...plan, notes: [...buildDriftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes] };
 
-  if (clients !== undefined && dependsOnNextApply(facts, intent, editedHosts)) {
-    const situation = await findSituationOfNextApply(first, history, clients);
-    if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };
-  }
-  return { ...plan, drift: rateDrift(facts, plan) };
+  if (clients === undefined) return { ...plan, drift: rateDrift(facts, plan) };
+
+  const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
+  const { state } = apply === null ? factsAtHead : factsOf(apply);
+  const situation = apply && planNextApply(apply.input, asPlainApply(state)).situation;
+  if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };
+  return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state) };
 }
 
 /** The hosts are compared with the applied commit, so it normally does not matter that the head is stale. */
@@ -90,11 +92,7 @@ async function readUnappliedEdit(
 }
 
 /** Assesses the cluster as an apply of the head would, without observing a host twice. */
-async function findSituationOfNextApply(
-  drift: Assessment,
-  history: History,
-  clients: Clients,
-): Promise<Situation | null> {
+async function assessNextApply(drift: Assessment, history: History, clients: Clients): Promise<Assessment | null> {
   // An apply reads only commits, so any uncommitted edit is left out.
   let { fleets } = history;
   const { fleet: committed } = await fleets.at(drift.intent.head);
@@ -108,6 +106,5 @@ async function findSituationOfNextApply(
   const intent = { ...drift.intent, mode: 'apply' } as const;
   const options = { ...clients, repository: history.repository, fleets, intent, usesLastAppliedBase: true };
   const apply = await findReplacements(await assess(declared, options, drift.observed.hosts), clients);
-  if (!apply.input.desired.cluster.valid) return null;
-  return planNextApply(apply.input, asPlainApply({ ...apply, desired: apply.input.desired })).situation;
+  return apply.input.desired.cluster.valid ? apply : null;
 }

@@ -137,7 +137,7 @@ function offerToRecord(backup: string, { facts, clients, backups }: StepContext)
 function noteBackup(host: string, path: string, context: StepContext): void {
   offerToRecord(`${host}:${path}`, context);
   const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
-  context.notes.push({ code: 'snapshot-saved', message, hosts: [host] });
+  context.notes.push({ code: 'snapshot-saved', message, hosts: [host], isBackground: true });
 }
 
 async function verifyKeysAreDeleted(host: Host, { clients }: StepContext): Promise<StepResult> {
@@ -213,6 +213,7 @@ async function saveSnapshot(server: Host, context: StepContext): Promise<StepRes
     ? describeUndo(facts, server.name, result.location)
     : `${subject} was saved on ${server.name}: ${result.location}.${pruning}`;
   offerToRecord(`${server.name}:${result.location}`, context);
-  notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
+  const isBackground = !isAboutToRewind(facts) && result.pruneError === null;
+  notes.push({ code: 'snapshot-saved', message, hosts: [server.name], isBackground });
   return OK;
 }

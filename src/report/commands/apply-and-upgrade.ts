@@ -6,12 +6,12 @@
 //   4 nodes are drained and restarted, one at a time: n1, n2, n3 and n4. Running GitHub Actions jobs finish first.
 //   For about 2 minutes, any server failure makes the API unavailable.
 
-import { releaseOf } from '../../fleet/k3s-version.js';
+import { releaseOf, versionsDiffer } from '../../fleet/k3s-version.js';
 import type { MaintenanceGoal } from '../../plan/outline/goals.js';
 import type { ClusterPlan, PlanParts } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
-import type { Line } from '../block.js';
+import { backgroundLine, type Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
 import {
   describeAvailability,
@@ -54,10 +54,9 @@ function describeRefused(upgrade: ClusterPlan): string {
 }
 
 function describeOtherChanges(report: RunReport, apply: ClusterPlan): readonly string[] {
-  if (apply.steps.length === 0) return [];
-  return [
-    `${executesSteps(report) ? 'Applied' : 'The apply still makes its other changes'}: ${describePurpose(apply)}`,
-  ];
+  // After a run, the line "Partly done" has these changes.
+  if (apply.steps.length === 0 || executesSteps(report)) return [];
+  return [`The apply still makes its other changes: ${describePurpose(apply)}`];
 }
 
 function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): readonly Line[] {
@@ -69,17 +68,21 @@ function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): reado
   // The leader is unknown offline, and may change with the servers.
   const isOrderOpen = !report.plan.observed || hasOtherChanges;
   const servers = upgrade.impact.availability?.restartedVoters ?? [];
-  if (isOrderOpen && servers.length > 1) lines.push('The server that leads etcd by then is upgraded after the others.');
+  if (isOrderOpen && servers.length > 1)
+    lines.push(backgroundLine('The server that leads etcd by then is upgraded after the others.'));
   if (report.plan.observed && !upgrade.preflight.ran)
     lines.push("The upgrade's checks of the hosts run after the other changes.");
   return [...lines, 'Do not run your playbook with the new version until the upgrade has finished.'];
 }
 
 function describeReleases({ previousVersions, versions }: MaintenanceGoal, followsChanges: boolean): readonly Line[] {
+  // A node that a cancelled run has left cordoned is restarted with the release that it has.
+  const replaced = previousVersions.filter((each) => versions.some((version) => versionsDiffer(each, version)));
+  if (replaced.length === 0) return [];
   const subject = followsChanges ? 'Then k3s' : 'k3s';
   const urls = versions.map((version) => `${RELEASE_PAGES}${releaseOf(version)}`);
   return [
-    `${subject} changes from ${formatList(previousVersions)} to ${formatList(versions)}.`,
+    `${subject} changes from ${formatList(replaced)} to ${formatList(versions)}.`,
     ...urls.map((url): Line => ({ code: null, text: `Release notes: ${url}`, url })),
   ];
 }

@@ -10,7 +10,7 @@ import { type ClusterPlan, hasBegunSteps } from '../../plan/plan.js';
 import { isBlocked } from '../../preflight/check.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
-import type { Line } from '../block.js';
+import { backgroundLine, type Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
 import { describeUnmanaged } from '../sections/topology.js';
 import { describeHowToApply } from '../summary/how-to-apply.js';
@@ -18,7 +18,12 @@ import { describeAvailability, describeDisruption } from '../summary/impact.js';
 import { comparesNothing, explainNoSteps, suggestDryRun } from '../summary/no-steps.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose, describeUnfinishedAdoption } from '../summary/purpose.js';
-import { describeCourseOfRefusedRun, listChangedHosts } from '../summary/steps-despite-refusals.js';
+import {
+  describeCourseOfRefusedRun,
+  isRefused,
+  isStoppedByRefusal,
+  listChangedHosts,
+} from '../summary/steps-despite-refusals.js';
 import { countDoneSteps, describeProgress, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
@@ -126,17 +131,21 @@ function describeForgottenHosts(report: RunReport, { forgottenHosts: hosts }: Cl
 }
 
 function summarizeApplied(report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {
-  const applied = describeApplied(withoutRefusedGoals(plan));
-  // The first line becomes the report's title, so a refusal precedes the result, and a warning follows it.
+  // The line "Partly done" says what a refused run has changed.
+  if (isStoppedByRefusal(plan)) return { body: firstFinding };
+  const applied = describeApplied(report, withoutRefusedGoals(plan));
+  // The first line becomes the report's title, so a host that is pending precedes the result, and a warning follows it.
   if (plan.refusals.length > 0) return { body: [...firstFinding, applied] };
   return { body: [applied, ...describeForgottenHosts(report, plan), ...firstFinding] };
 }
 
-function describeApplied(plan: ClusterPlan): string {
+function describeApplied(report: RunReport, plan: ClusterPlan): string {
+  // "Applied" is the verdict of a whole run, which another cluster's refusal prevents.
+  const label = isRefused(report) ? 'Finished' : 'Applied';
   const unfinished = describeUnfinishedAdoption(plan);
-  if (unfinished === null) return `Applied: ${describePurpose(plan)}`;
+  if (unfinished === null) return `${label}: ${describePurpose(plan)}`;
   const purpose = plan.purpose.filter(({ kind }) => kind !== 'adopt');
-  return purpose.length === 0 ? unfinished : `${unfinished} Applied: ${describePurpose({ ...plan, purpose })}`;
+  return purpose.length === 0 ? unfinished : `${unfinished} ${label}: ${describePurpose({ ...plan, purpose })}`;
 }
 
 /** The summary of steps that this run only shows: in a plan, a dry run or a drift check. */
@@ -151,7 +160,7 @@ export function summarizePlanned(
     body.push(...firstFinding, describePurpose(withoutRefusedGoals(plan)), ...impact);
   } else {
     body.push(describePurpose(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
-    if (!report.plan.observed && affectsNodes(plan)) body.push(OFFLINE_NOTICE);
+    if (!report.plan.observed && affectsNodes(plan)) body.push(backgroundLine(OFFLINE_NOTICE));
     const unfinished = describeUnfinishedAdoption(plan);
     if (unfinished !== null) body.push(`${unfinished} This plan does not activate them.`);
   }

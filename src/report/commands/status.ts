@@ -10,6 +10,8 @@ import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import { formatAge } from '../../text/time.js';
 import { type Block, type Item, listBlocks, textBlocks } from '../block.js';
+import type { RunReport } from '../run-report.js';
+import { describeNextRestarts } from '../summary/impact.js';
 
 const HOST_COLUMNS = ['HOST', 'DECLARED', 'RUNNING', 'READY', 'ETCD', 'VERSION', 'GUARDS'];
 
@@ -40,8 +42,14 @@ export function describeFirstError({ clusters }: FleetStatus): string | undefine
 }
 
 /** A symptom is a problem that another one explains. A terminal shows symptoms only with `--verbose`. */
-export function statusBlocks(status: FleetStatus, withSymptoms = true): readonly Block[] {
-  const sections = status.clusters.flatMap((cluster) => buildSection(cluster, withSymptoms));
+export function statusBlocks(
+  status: FleetStatus,
+  withSymptoms: boolean,
+  mayRestart?: RunReport['mayRestart'],
+): readonly Block[] {
+  const sections = status.clusters.flatMap((cluster) =>
+    buildSection(cluster, withSymptoms, mayRestart?.get(cluster.name) ?? []),
+  );
   return status.clusters.length === 1 ? sections : [...textBlocks([statusTitle(status)]), ...sections];
 }
 
@@ -68,7 +76,7 @@ function describeHealth(cluster: ClusterStatus): string {
   return 'is unhealthy';
 }
 
-function buildSection(cluster: ClusterStatus, withSymptoms: boolean): readonly Block[] {
+function buildSection(cluster: ClusterStatus, withSymptoms: boolean, mayRestart: readonly string[]): readonly Block[] {
   const errors = cluster.problems.filter(({ severity, symptom }) => severity === 'error' && !symptom);
   const warnings = cluster.problems.filter(({ severity, symptom }) => severity === 'warning' && !symptom);
   const symptoms = withSymptoms ? cluster.problems.filter(({ symptom }) => symptom) : [];
@@ -77,7 +85,7 @@ function buildSection(cluster: ClusterStatus, withSymptoms: boolean): readonly B
   return [
     ...textBlocks([describeCluster(cluster)]),
     ...listBlocks('Errors', errors.map(toItem)),
-    ...lastResortBlocks(cluster),
+    ...textBlocks([...(isUnobserved(cluster) ? [] : describeNextRestarts(mayRestart)), ...describeLastResort(cluster)]),
     ...listBlocks('Symptoms', symptoms.map(toItem)),
     ...readingBlocks(cluster),
     ...listBlocks('Agents as servers', listCandidateItems(candidates)),
@@ -89,11 +97,11 @@ function buildSection(cluster: ClusterStatus, withSymptoms: boolean): readonly B
  * A rare combination of faults can defeat every fix. The way out needs quorum, and no other run at work. A cluster
  * without an apply record may be a second one, while the only good datastore is on a host that seems broken.
  */
-function lastResortBlocks(cluster: ClusterStatus): readonly Block[] {
+function describeLastResort(cluster: ClusterStatus): readonly string[] {
   const { quorum, enabled, lastApplied, situation } = cluster;
   const isPossible = quorum && enabled && lastApplied.state === 'found' && situation !== 'in-progress';
   if (!isPossible || describeHealth(cluster) !== 'is unhealthy') return [];
-  return textBlocks([`If no fix helps, see ${manualLink('docs/troubleshooting.md#keep-what-works')}.`]);
+  return [`If no fix helps, see ${manualLink('docs/troubleshooting.md#keep-what-works')}.`];
 }
 
 function toItem({ code, message, commands, remedy }: StatusProblem): Item {

@@ -12,7 +12,7 @@ import {
   type TextBlock,
 } from '../block.js';
 import { code, escapeInvisible, escapeProse, escapeProseWithLinks, outsideTable } from './escape.js';
-import { withWorkflowAdvice } from './workflow-advice.js';
+import { linkForm, withWorkflowAdvice } from './workflow-advice.js';
 
 /** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
 export const LIMITS = {
@@ -37,6 +37,9 @@ interface LinkTargets {
   readonly source: WebSource | null;
 }
 
+/** In the order in which they are shown. The blocks that are not collapsed have no title. */
+const FOLDS = ['', 'The plan', 'Background'];
+
 /** The most rows that a list, table or diff may have. These limits are tried in order until the text fits. */
 const ROW_LIMITS = [10_000, 1_000, 200, 50, 10, 3, 0];
 
@@ -50,10 +53,17 @@ export function toMarkdown(
   docs: string | null,
   source: WebSource | null = null,
 ): string {
-  const shown = withWorkflowAdvice(blocks);
+  const shown = withWorkflowAdvice(blocks, { linksForm: true });
+  const folds = [...Map.groupBy(shown, ({ fold }) => fold ?? '')].toSorted(
+    ([a], [b]) => FOLDS.indexOf(a) - FOLDS.indexOf(b),
+  );
   let text = '';
   for (const maxRows of ROW_LIMITS) {
-    text = shown.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
+    const parts = folds.map(([title, group]) => {
+      const content = group.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
+      return title === '' ? content : `<details>\n<summary>${title}</summary>\n\n${content}\n\n</details>`;
+    });
+    text = parts.join('\n\n');
     if (Buffer.byteLength(text) <= bytes) return text;
   }
   return truncate(text, bytes);
@@ -94,14 +104,15 @@ function renderText(block: TextBlock, targets: LinkTargets): string {
   // Two spaces at the end of a line are a line break.
   if (!block.hasHeadline) return [lines.join('  \n'), '', ...choices].join('\n').trimEnd();
   const [headline, ...others] = lines;
-  return [`**${headline}**`, '', ...others.map((line) => `- ${line}`)].join('\n').trimEnd();
+  const body = others.length > 1 ? others.map((line) => `- ${line}`) : others;
+  return [headline ? `**${headline}**` : '', '', ...body].join('\n').trim();
 }
 
 /** The code comes last, because the text already starts with a severity and a location. */
 function renderSummaryLine(line: Line, { docs, source }: LinkTargets): string {
-  if (typeof line === 'string') return outsideTable(escapeProse(line));
-  const text = renderWithLocationLinks(line, prefixLabel(line, line.text), source);
-  return line.code === null ? text : `${text} (${renderMessageCode(line.code, docs)})`;
+  if (typeof line === 'string') return linkForm(outsideTable(escapeProse(line)));
+  const text = linkForm(renderWithLocationLinks(line, prefixLabel(line, line.text), source));
+  return (line.code === null ? text : `${text} (${renderMessageCode(line.code, docs)})`).trim();
 }
 
 function renderPreformatted({ lines, isDiff }: PreformattedBlock, maxRows: number): string {
@@ -115,7 +126,7 @@ function renderPreformatted({ lines, isDiff }: PreformattedBlock, maxRows: numbe
 
 function renderListItem(item: Item, { docs, source }: LinkTargets): string {
   const prefix = item.code === null ? '' : `${renderMessageCode(item.code, docs)}: `;
-  const text = renderWithLocationLinks(item, item.lead ?? item.text, source);
+  const text = linkForm(renderWithLocationLinks(item, item.lead ?? item.text, source));
   return `- ${prefix}${text}${renderCommands(item)}`;
 }
 

@@ -1,27 +1,41 @@
 // Completes a report for the reader of a workflow run. Its messages already name the form's fields, in the words of
-// messages/workflow-form.ts. This file does the same for the commands that follow an item, and says once per report
-// where the form is.
+// messages/workflow-form.ts. This file does the same for the commands that follow an item, and says where the form
+// is: Markdown links the advice to it, and a log names its address once.
 
 import {
   type CurrentWorkflow,
   currentWorkflow,
-  describeForm,
+  describeFields,
+  FORM_MENTION,
   IN_WORKFLOW_FILE,
-  namesForm,
 } from '../../messages/workflow-form.js';
 import { appendCommands } from '../../operations/advice.js';
 import { canRunFromForm } from '../../operations/remedy.js';
-import { type Block, type Item, type Line, textBlocks } from '../block.js';
+import { type Block, fold, type Item, type Line, textBlocks } from '../block.js';
+
+const HOW_TO_REVERT = 'To revert an edit, press "Revert" on its merged pull request, and merge that.';
 
 /** Outside a workflow, the blocks are returned as they are. */
-export function withWorkflowAdvice(blocks: readonly Block[]): readonly Block[] {
+export function withWorkflowAdvice(blocks: readonly Block[], { linksForm = false } = {}): readonly Block[] {
   const workflow = currentWorkflow();
   if (workflow === null) return blocks;
   const worded = blocks.map(wordCommands);
   const texts = worded.map(textOf);
-  const first = texts.findIndex((text) => listDirections(workflow, text).length > 0);
-  if (first < 0) return worded;
-  return worded.toSpliced(first + 1, 0, ...textBlocks(listDirections(workflow, texts.join('\n'))));
+  const text = texts.join('\n');
+  const first = texts.findIndex((each) => listDirections(workflow, each, linksForm).length > 0);
+  const directions = textBlocks(listDirections(workflow, text, linksForm));
+  const reverts = /\brevert (?:its?|that|the)\b/.test(text) ? fold(textBlocks([HOW_TO_REVERT])) : [];
+  return [...worded.toSpliced(first + 1, 0, ...directions), ...(linksForm ? reverts : [])];
+}
+
+/** Links the first mention of the form in a line of Markdown. A code span may quote any text, so it is skipped. */
+export function linkForm(markdown: string): string {
+  const formUrl = currentWorkflow()?.formUrl;
+  const pieces = markdown.matchAll(new RegExp(`(\`+).+?(?<!\`)\\1(?!\`)|${FORM_MENTION.source}`, 'g'));
+  const mention = [...pieces].find(([, fence]) => fence === undefined);
+  if (formUrl === undefined || mention === undefined) return markdown;
+  const { index, 0: words } = mention;
+  return `${markdown.slice(0, index)}[${words}](${formUrl} 'Press "Run workflow" there')${markdown.slice(index + words.length)}`;
 }
 
 function wordCommands(block: Block): Block {
@@ -45,15 +59,15 @@ function textOf(block: Block): string {
 }
 
 /** How to do on GitHub what the text advises. The text only selects among these lines, and is no part of them. */
-function listDirections(workflow: CurrentWorkflow, text: string): readonly Item[] {
-  const { formUrl, fileUrl } = workflow;
-  const lines: Item[] = [];
-  if (namesForm(text)) lines.push({ code: null, text: describeForm(workflow, text), url: formUrl });
+function listDirections({ formUrl, fileUrl }: CurrentWorkflow, text: string, linksForm: boolean): readonly Line[] {
+  const lines: Line[] = [];
+  if (FORM_MENTION.test(text)) {
+    if (!linksForm) lines.push(`The workflow's form is under "Run workflow" at ${formUrl}.`);
+    lines.push(...describeFields(text));
+  }
   if (text.includes(IN_WORKFLOW_FILE)) {
     const how = `The workflow file is ${fileUrl}. After an edit, start a new run, because a re-run uses the old file.`;
     lines.push({ code: null, text: how, url: fileUrl });
   }
-  if (/\brevert (?:its?|that|the)\b/.test(text))
-    lines.push({ code: null, text: 'To revert an edit, press "Revert" on its merged pull request, and merge that.' });
   return lines;
 }

@@ -183,8 +183,9 @@ function describeNothingToDo(report: RunReport, plan: ClusterPlan, why: string, 
   // A notice above says what the merge does.
   if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.awaited.length)
     return `Otherwise there is nothing to do: ${why}.`;
-  const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
-  return `${lead} ${why}. ${describeTopology(plan.cluster)}`;
+  // A first look at a cluster shows how its inventory was understood. The owner of a managed one knows its servers.
+  if (comparesNothing(report, plan)) return `No hosts were compared, and ${why}. ${describeTopology(plan.cluster)}`;
+  return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${describeTopology(plan.cluster)}`;
 }
 
 function describeNotEnabled({ name }: Cluster): string {

@@ -17,10 +17,10 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
   const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
   if (waiting !== undefined) {
     const hosts = waiting.basis?.record?.awaited ?? [];
-    const [is, it] = hosts.length > 1 ? ['are', 'they are'] : ['is', 'it is'];
+    const [was, it] = hosts.length > 1 ? ['were', 'they are'] : ['was', 'it is'];
     return [
-      `The apply of this merge is refused while ${formatList(hosts)} ${is} unavailable.`,
-      `That was so at ${formatRecordTimes([waiting])}, but the plan below assumes that ${it} back. For the fix, and for a new record, ${adviseStatus()}`,
+      `${formatList(hosts)} ${was} unavailable at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
+      `Once ${it} back, ${adviseStatus()}`,
     ];
   }
   const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);
@@ -57,7 +57,7 @@ export function formatRecordTimes(plans: readonly ClusterPlan[]): string | null 
 
 function adviseStatus(): string {
   return byFrontEnd({
-    action: `run ${commandFor('status')}, and then this check again.`,
+    action: `run ${commandFor('status')}, and re-run this check.`,
     cli: 'run the workflow on GitHub in the mode status, and then this command again.',
   });
 }

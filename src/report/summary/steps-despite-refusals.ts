@@ -47,17 +47,21 @@ export function listChangedHosts(report: RunReport, plan: ClusterPlan): readonly
   return [...new Set([...changes.filter((step) => !isPrerequisite(step)), ...changes].map(({ host }) => host))];
 }
 
-/** The start of a title, for a run that changes some hosts and is refused too, in the same cluster or in another. */
+/** A sentence of the title, for a run that changes some hosts and is refused too, in the same cluster or in another. */
 export function nameChangesDespiteRefusals(report: RunReport): readonly string[] {
   const { clusters } = report.plan;
-  const isRefused = clusters.some((plan) => !plan.cluster.valid || isStoppedByRefusal(plan));
-  const hosts = isRefused && report.isFinished ? clusters.flatMap((plan) => listChangedHosts(report, plan)) : [];
+  const hosts =
+    isRefused(report) && report.isFinished ? clusters.flatMap((plan) => listChangedHosts(report, plan)) : [];
   if (hosts.length === 0) return [];
   return [`${executesSteps(report) ? 'Partly done: changed' : 'Would still change'} ${formatList(hosts)}.`];
 }
 
+export function isRefused({ plan: { clusters } }: RunReport): boolean {
+  return clusters.some((plan) => !plan.cluster.valid || isStoppedByRefusal(plan));
+}
+
 /** A restart or an upgrade that only leaves some hosts for later describes its work as usual. */
-function isStoppedByRefusal({ refusals }: ClusterPlan): boolean {
+export function isStoppedByRefusal({ refusals }: ClusterPlan): boolean {
   return refusals.some(({ defers }) => !defers);
 }
 

@@ -19,6 +19,7 @@ import { type Item, type Line, prefixLabel } from '../block.js';
 import { summarizeApply } from '../commands/apply.js';
 import { summarizeApplyAndUpgrade } from '../commands/apply-and-upgrade.js';
 import { summarizeDrainOrUncordon } from '../commands/drain-and-uncordon.js';
+import { withNextRestarts } from '../commands/drift.js';
 import { summarizePurge } from '../commands/purge-keys.js';
 import { summarizeRecovery } from '../commands/recover.js';
 import { summarizeMaintenance } from '../commands/restart-and-upgrade.js';
@@ -93,8 +94,8 @@ function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines)
   if (!plan.cluster.valid) return summarizeInvalidInventory(plan);
   // These lines state `plan.situation` and its fix. There are none if a refusal states that situation already.
   const situationLines = selectFindings(plan).situation;
-  if (situationLines.length > 0) return summarizeSituation(report, plan, situationLines);
-  const summary = summarizeByGoal(report, plan, findings);
+  if (situationLines.length > 0) return withNextRestarts(summarizeSituation(report, plan, situationLines), plan);
+  const summary = withNextRestarts(summarizeByGoal(report, plan, findings), plan);
   const body = [...summary.body, ...describeDoubt(plan)];
   return { ...summary, body, despiteRefusals: describeChangesDespiteRefusals(report, plan) };
 }

@@ -66,7 +66,7 @@ export function describeWork(report: RunReport, plan: ClusterPlan): readonly str
     if (purpose.length === 0 || part.steps.length === 0) return [];
     const work = describePurpose({ ...part, purpose });
     if (countDoneSteps(part.steps) < part.steps.length) return `Unfinished: ${work}`;
-    // If this is all that the run was for, "Applied" would contradict the line that says that it has stopped.
-    return parts.length > 1 || report.plan.clusters.length > 1 ? `Applied: ${work}` : [];
+    // If this is all that the run was for, "Finished" would contradict the line that says that it has stopped.
+    return parts.length > 1 || report.plan.clusters.length > 1 ? `Finished: ${work}` : [];
   });
 }

@@ -10,6 +10,7 @@ import { isWorse } from '../diagnosis/views/drift.js';
 import { messageOf } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import { optionValue } from '../messages/option-names.js';
+import { escapeProse, outsideTable } from '../report/formats/escape.js';
 import { describeApiError } from './api-errors.js';
 import type { GitHub } from './client.js';
 import { shortHash } from './hashes.js';
@@ -41,9 +42,7 @@ type IssueAccess = Omit<DriftIssueOptions, 'drift'>;
 
 export interface Drift {
   readonly title: string;
-  /** The report without its title. */
   readonly body: string;
-  readonly whole: string;
   readonly severity: Severity;
   /** The servers that are not known to work. */
   readonly servers: readonly string[];
@@ -181,7 +180,7 @@ function hasMarker({ fleet, legacyKey }: IssueAccess, { body }: Issue): boolean 
 
 async function createIssue(options: IssueAccess, drift: Drift): Promise<void> {
   const { github, owner, repo, fleet, scope, runUrl } = options;
-  const body = formatBody(markerOf(fleet), stateOf(drift), scope, formatReport(drift.body, runUrl));
+  const body = formatBody(markerOf(fleet), stateOf(drift), scope, formatReport(drift, runUrl));
   await github.rest.issues.create({ owner, repo, title: drift.title, body, labels: [LABEL] });
 }
 
@@ -191,9 +190,11 @@ async function updateIssue(options: IssueAccess, issue: Issue, drift: Drift, mar
   const target = { owner, repo, issue_number: issue.number };
   const before = readIssue(issue.title, issue.body ?? '');
   const now = stateOf(drift);
+  const report = formatReport(drift, runUrl);
   // An edit sends no notification, so a worse state also gets a comment. The comment comes before the edit, so that the
   // next run repeats it if it fails.
-  if (hasWorsened(before, now)) await issues.createComment({ ...target, body: formatReport(drift.whole, runUrl) });
+  if (hasWorsened(before, now))
+    await issues.createComment({ ...target, body: `**${outsideTable(escapeProse(drift.title))}**\n\n${report}` });
   if (now.isUnchecked && isWorse(before.severity, 'unknown')) {
     // An inconclusive check never replaces a report of known drift.
     await issues.update({
@@ -201,8 +202,7 @@ async function updateIssue(options: IssueAccess, issue: Issue, drift: Drift, mar
       body: formatBody(marker, { ...before, isUnchecked: true }, scope, before.report),
     });
   } else {
-    const body = formatBody(marker, now, scope, formatReport(drift.body, runUrl));
-    await issues.update({ ...target, title: drift.title, body });
+    await issues.update({ ...target, title: drift.title, body: formatBody(marker, now, scope, report) });
   }
 }
 
@@ -225,8 +225,8 @@ function formatBody(marker: string, state: Announced, scope: Scope, report: stri
   return `${marker}\n${stateLine(state, scope)}\n${report}`;
 }
 
-function formatReport(report: string, runUrl: string | null): string {
-  return report.trim() + formatRunLink(runUrl);
+function formatReport({ body }: Drift, runUrl: string | null): string {
+  return body.trim() + formatRunLink(runUrl);
 }
 
 function formatRunLink(runUrl: string | null): string {

@@ -147,16 +147,14 @@ export function renderComment(report: RunReport, docs: string | null): string {
   return toMarkdown(buildDocument(report), LIMITS.issue, docs, sourceOf(report));
 }
 
-/** The issue's title changes with its body, but a comment that announces a worse state needs the `whole` report. */
 export function renderIssue(
   report: RunReport,
   docs: string | null,
-  closing: readonly string[] = [],
-): { readonly title: string; readonly body: string; readonly whole: string } {
+  closing: readonly string[],
+): { readonly title: string; readonly body: string } {
   const title = titleOf(report);
-  const blocks = [...buildDocument(report), ...textBlocks(closing)];
-  const render = (shown: readonly Block[]): string => toMarkdown(shown, LIMITS.issue, docs, sourceOf(report));
-  return { title, body: render(omitTitle(blocks, title)), whole: render(blocks) };
+  const blocks = omitTitle([...buildDocument(report), ...textBlocks(closing)], title);
+  return { title, body: toMarkdown(blocks, LIMITS.issue, docs, sourceOf(report)) };
 }
 
 /** Publishes an error that ended the run without a report. */

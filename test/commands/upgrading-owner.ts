@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type Job, type JobOptions, OnGitHub } from '../docs/on-github.js';
 import { minis, Operator } from '../docs/samples/operator.js';
+import { plainTextOf } from '../helpers/check-text.js';
 import { reconnect } from '../model/events.js';
 import type { State } from '../model/fleet.js';
 import { withVersions } from '../model/maintenance.js';
@@ -21,8 +22,7 @@ export const failing = (action: string, host: string): JobOptions => ({
 export const isGreen = ({ check }: Job): boolean => check.conclusion === 'success';
 
 /** The title, and the text that needs no click. */
-export const textOf = ({ check }: Job): string =>
-  `${check.title}\n${check.summary.split('<details')[0].replaceAll('`', '')}`;
+export const textOf = ({ check }: Job): string => plainTextOf(check).split('<details')[0];
 
 /** The nodes that a check says its merge may restart. A warning or a note does not count. */
 export function listAnnounced(job: Job): string[] {

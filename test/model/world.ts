@@ -3,8 +3,9 @@ import type { Fleets } from '../../src/loading/read-fleets.js';
 import type { FleetRoleCommand } from '../../src/operations/remedy.js';
 import { type Base, NO_BASE, type PlanInput, planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
+import { listPossibleRestarts } from '../../src/plan/next-apply/possible-restarts.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
-import { assess } from '../../src/reconcile/assess/assess.js';
+import { type Assessment, assess, factsOf } from '../../src/reconcile/assess/assess.js';
 import type { Clients } from '../../src/reconcile/clients.js';
 import { checkDrift } from '../../src/reconcile/drift/check-drift.js';
 import type { ApplyResult } from '../../src/reconcile/executor/apply-options.js';
@@ -18,6 +19,7 @@ import type { RunReport } from '../../src/report/run-report.js';
 import { computeVerdict } from '../../src/report/verdict.js';
 import type { Intent } from '../../src/state/cluster-state.js';
 import type { ClusterStatus } from '../../src/status/status-json.js';
+import { planOf, reportOf } from '../report/builders.js';
 import { runBothPasses } from './apply-and-upgrade.js';
 import { advance, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
@@ -55,6 +57,7 @@ import {
   turnDefects,
   Violation,
 } from './oracles.js';
+import { checkRestartsNamed, checkWording, wordsOf } from './report-oracles.js';
 import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
 import { findSnapshot, type Snapshot, type Snapshots, snapshotOf } from './snapshots.js';
 import {
@@ -100,6 +103,8 @@ export class World {
   readonly #backups = new Backups();
   /** The unlisted Nodes that a run has named. While a host is away, a later run may take them for its own. */
   #namedNodes: readonly string[] = [];
+  /** What the latest status or drift check has said, and about which fleet. */
+  #advice: { readonly text: string; readonly state: State; readonly head: string } | undefined;
   #now = 1_800_000_000_000;
 
   constructor(state: State, inventory: Inventory) {
@@ -186,7 +191,13 @@ export class World {
 
   async status(hooks: Hooks = {}): Promise<ClusterStatus> {
     const run = await this.#begin({ mode: 'status' }, await this.history.at(this.history.head), hooks);
-    const status = await readStatus((probing) => run.assess(run.input, probing), run.clients);
+    let assessment: Assessment;
+    const status = await readStatus(async (probing) => {
+      assessment = await run.assess(run.input, probing);
+      return assessment;
+    }, run.clients);
+    const mayRestart = new Map([[status.name, listPossibleRestarts(factsOf(assessment).state)]]);
+    this.#readAdvice(reportOf(planOf({ mode: 'status' }), { status: { clusters: [status] }, mayRestart }));
     const errors = status.problems.filter(({ severity }) => severity === 'error');
     this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);
     this.#checkBackups(status.problems.map(({ message }) => message));
@@ -200,10 +211,17 @@ export class World {
     const { result, exitCode } = verdictFor('drift', { plan, failures: [] });
     const applied = JSON.parse(this.#configMap?.pending ?? '{}').latest ?? this.#configMap?.commit;
     this.story.push(`drift: ${result}`);
+    this.#readAdvice(reportOf(planOf({ mode: 'drift', observed: true, clusters: [plan] })));
     // A clone that lacks the applied commit compares the hosts with its own, and says so.
     const compared = this.history.inventory(this.isStale && plan.base === null ? undefined : applied);
     if (exitCode === 0) this.#requireNone('drift', this.#unreported(plan, compared));
     return plan;
+  }
+
+  #readAdvice(report: RunReport): void {
+    const text = wordsOf(report);
+    this.judge(checkWording, text);
+    this.#advice = { text, state: this.state, head: this.history.head };
   }
 
   run(command: Command, options: RunOptions = {}): Promise<Outcome> {
@@ -289,6 +307,17 @@ export class World {
     );
     if (mode === 'apply' && hasData(start)) judge(checkReplaceable, trace, start, this.inventory, plan);
     judge(checkReports, mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
+    const shown = { mode, observed: true };
+    const failed = failures.map((each) => ({ step: null, host: stepOf(each)?.host, cause: each.reason, fix: null }));
+    const ending = { failures: failed, cancelled: signal.aborted };
+    judge(checkWording, wordsOf(reportOf(planOf({ ...shown, clusters: [plan] }), ending)));
+    if (dryRun !== null)
+      judge(checkWording, wordsOf(reportOf(planOf({ ...shown, clusters: [dryRun] }), { dryRun: true })));
+    const followsAdvice = this.#advice?.state === start && this.#advice.head === this.history.head;
+    // The advice to roll out names its nodes itself.
+    if (followsAdvice && mode === 'apply' && isComparable && !command.rollout)
+      judge(checkRestartsNamed, this.#advice.text, trace, this.inventory);
+    this.#advice = undefined;
     if (dryRun !== null) judge(checkAnnounced, dryRun, firstPass);
     if (exitCode === 0 && upgrades && !options.beforeStep)
       this.#requireNone(

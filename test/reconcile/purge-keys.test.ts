@@ -39,6 +39,7 @@ test('the result says where the snapshot is, and that older ones were not pruned
   const { plan } = await executePurge(await assessPurge(options), options);
   expect(plan.notes).toContainEqual({
     code: 'snapshot-saved',
+    isBackground: false,
     message: 'An etcd snapshot was saved on n1: /snapshots/new. Older snapshots were not pruned (read-only).',
     hosts: ['n1'],
   });

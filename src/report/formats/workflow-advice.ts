@@ -35,7 +35,7 @@ export function linkForm(markdown: string): string {
   const mention = [...pieces].find(([, fence]) => fence === undefined);
   if (formUrl === undefined || mention === undefined) return markdown;
   const { index, 0: words } = mention;
-  return `${markdown.slice(0, index)}[${words}](${formUrl} 'Press "Run workflow" there')${markdown.slice(index + words.length)}`;
+  return `${markdown.slice(0, index)}[${words}](${formUrl})${markdown.slice(index + words.length)}`;
 }
 
 function wordCommands(block: Block): Block {

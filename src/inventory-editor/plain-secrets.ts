@@ -12,6 +12,7 @@ const PUBLISHABLE = new RegExp(
     /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/,
     /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, // A public key, and its comment.
     /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/,
+    /_k3s_sha256["']?[:=] *["']?[\da-f]{64}/, // The checksum that an inventory pins for the k3s binary.
   ),
   'gm',
 );

@@ -65,17 +65,17 @@ export function reviewChanges(checkout: Checkout, changes: readonly Change[], ow
   if (secrets.length === 0) return { refusal: null, diff: changes.flatMap((change) => diffLines(change, own)) };
 
   const places = formatList([...new Set(secrets.map(({ place }) => place))]);
-  const fix =
-    'Encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores. If it is no secret, commit and push it yourself.';
+  // Most matches are ordinary lines, such as `topologyKey: …`, so the advice for a harmless line comes first.
+  const fix = 'encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores.';
   if (secrets.every(({ commit }) => commit === null))
     return {
-      refusal: `Do not commit ${places} in plain text: anyone who can read the repository could use it. ${fix}`,
+      refusal: `Do not commit ${places} unchecked: it may be a secret. If it is no secret, commit and push it yourself. If it is one, ${fix}`,
       diff: [],
     };
   const pushed = /^-(\w{12})/m.exec(checkout.git('rev-list', '--boundary', ...UNPUSHED) ?? '')?.[1];
   const reset = checkout.gitCommand('reset', '--soft', pushed ?? 'origin/HEAD');
   return {
-    refusal: `Do not push ${places}: it may be a secret. A push also publishes what a later commit has deleted, so turn your unpushed commits back into edits with "${reset}". ${fix}`,
+    refusal: `Do not push ${places} unchecked: it may be a secret. If it is no secret, push your commits yourself. If it is one, a later commit cannot hide it, so turn your unpushed commits back into edits with "${reset}". Then ${fix}`,
     diff: [],
   };
 }

@@ -24,6 +24,8 @@ test.each([
   ['a: abcdef.0123456789abcdef', ''],
   ['a: postgres://k3s:plain@db/k3s', ''],
   [`a: ${HEX}`, ''],
+  [`a: ${HEX}${HEX}`, ''],
+  [`k3s_token: ${HEX}${HEX}`, 'k3s_token'],
   [`a: "{{ b | default('${HEX}') }}"`, ''],
   ['- q8ZrT1wLk3VbN7xHc0Ym', ''],
   [`${VAULT_FILE}\na: ${HEX}`, ''],
@@ -52,6 +54,9 @@ test.each([
   `ssh-private-key: \${{ secrets.FLEET_SSH_KEY }}`,
   'id-token: write',
   `- uses: octo/action@${HEX}01234567 # v1.2.3`,
+  `github_runner_cluster_native_k3s_sha256: ${HEX}${HEX}`,
+  `github_runner_cluster_native_k3s_sha256: "${HEX}${HEX}"`,
+  `github_runner_cluster_native_k3s_sha256=${HEX}${HEX}`,
   'requiredDuringSchedulingIgnoredDuringExecution: []',
   'mini1 ansible_host=2001:db8::a1 k3s_version=v1.34.2+k3s1 ansible_user=ops',
 ])('%j has none', (text) => {

@@ -69,6 +69,16 @@ test('init refuses a secret that a later commit has deleted, until the advised c
   expect(await run(`${INIT} --dry-run`)).not.toMatch(/publishes|Do not/);
 });
 
+test('after a false alarm, init first advises publishing the line, and accepts it once that is done', async () => {
+  const { session, run } = await forInit();
+  session.shell("echo 'topologyKey: kubernetes.io/hostname' >>group_vars/all.yml");
+  expect(await run(`${INIT} --dry-run`, 1)).toMatch(/If it is no secret, commit and push it yourself.*ansible-vault/);
+  session.commit();
+  expect(await run(`${INIT} --dry-run`, 1)).toMatch(/If it is no secret, push your commits yourself.*git reset/);
+  session.shell('git push -q origin main');
+  expect(await run(`${INIT} --dry-run`)).not.toContain('Do not');
+});
+
 test('init refuses a binary file, which it cannot show', async () => {
   const { session, run } = await forInit();
   session.shell("printf 'a\\0b' >keys.db; git add keys.db; git commit -qm a");

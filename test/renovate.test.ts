@@ -20,7 +20,8 @@ interface Rule {
   readonly enabled?: boolean;
 }
 
-const { customManagers, packageRules } = JSON.parse(read('examples/renovate/renovate.json')) as {
+const { rebaseWhen, customManagers, packageRules } = JSON.parse(read('examples/renovate/renovate.json')) as {
+  readonly rebaseWhen?: string;
   readonly customManagers: readonly Manager[];
   readonly packageRules: readonly Rule[];
 };
@@ -162,4 +163,9 @@ test('Renovate waits for a release to age, and merges only green pull requests o
     automergeType: 'pr',
     platformAutomerge: false,
   });
+});
+
+// A merge applies the whole inventory, so the check of any pull request can go out of date, and not only that of k3s.
+test('Renovate keeps all of its branches up to date', () => {
+  expect(rebaseWhen).toBe('behind-base-branch');
 });

@@ -12,7 +12,7 @@ import { isAmong } from '../state/upgrade/progress.js';
 import { namesOf } from '../text/lists.js';
 import { planApplyAndUpgrade } from './apply-and-upgrade.js';
 import type { PlanInput } from './inputs/plan-inputs.js';
-import type { ClusterPlan, MergeBasis } from './plan.js';
+import type { ClusterPlan, MergeBasis, OffBranchCommit } from './plan.js';
 
 /** The offline plan of one cluster, with its input. */
 export interface Planned {
@@ -26,11 +26,12 @@ interface BranchHistory {
   readonly isOutdated?: boolean;
   readonly isAtWork?: boolean;
   readonly isBaseValid: boolean;
+  readonly offBranch?: OffBranchCommit;
 }
 
 /** @param merge starts from the last applied commit, and `own` from the base of the pull request. */
 export function findBasis(merge: Planned, own: Planned, intent: Intent, history: BranchHistory): MergeBasis {
-  const { isOutdated = false, isAtWork = false, isBaseValid } = history;
+  const { isOutdated = false, isAtWork = false, isBaseValid, offBranch } = history;
   const { recorded, ...edit } = own.input;
   const { cluster, impact, parts, refusals, preflight } = merge.plan;
   const planned = new Set([...impact.restarted, ...impact.started]);
@@ -48,15 +49,18 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
   // Otherwise the cause lies in the edit, or in an earlier one that has not been applied.
   const isRefused =
     refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0;
+  const awaitedHosts = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
   const record = {
     takenAt: recorded.takenAt,
     isOutdated,
     awaitsRemoval: recorded.awaitsRemoval === true,
     isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
     isRefused,
-    awaited: refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [],
+    offBranch,
+    awaited: offBranch && offBranch.isInMerge !== 'yes' ? [offBranch.commit] : awaitedHosts,
     // No manual run can do anything while the inventory is invalid.
-    mayBeRepair: !isBaseValid || (!isBlocked(preflight) && mayBeRepair(edit, recorded)),
+    mayBeRepair:
+      !isBaseValid || offBranch?.isInMerge === 'yes' || (!isBlocked(preflight) && mayBeRepair(edit, recorded)),
   };
   return { mayRestart, isAtWork, record };
 }
@@ -88,8 +92,9 @@ function mayBeRepair({ desired, changes }: PlanInput, record: StateRecord): bool
   );
 
   const { versionChanges = [] } = desired.cluster;
-  // Any variable may be what a blocked host lacks, such as its sudo password or its directory.
-  if (repairsHost || (versionChanges.length === 0 && listMarked(record, 'blocked').length > 0)) return true;
+  const keepsRolesAndVersions = versionChanges.length === 0 && changes.every(({ role }) => role.from === role.to);
+  // Any other variable may be what a blocked host lacks, such as its sudo password or its directory.
+  if (repairsHost || (keepsRolesAndVersions && listMarked(record, 'blocked').length > 0)) return true;
   const runs = (version: string): boolean =>
     [...record.nodes.values()].some(({ release }) => isAmong(version, release));
   return versionChanges.some(({ from, to }) => {

@@ -88,10 +88,18 @@ interface RecordBasis {
   readonly isCatchingUp: boolean;
   /** The recorded state is why the plan is refused. */
   readonly isRefused: boolean;
-  /** The hosts that were unreachable or blocked, and without which the merge is refused. */
+  readonly offBranch: OffBranchCommit | undefined;
+  /** What the merge is refused without: the last applied commit, or else hosts that were unreachable or blocked. */
   readonly awaited: readonly string[];
-  /** The edit may be needed to end the recorded fault, so neither of the two above fails the check. */
+  /** The edit may be needed to end the recorded fault, so neither `isRefused` nor `awaited` fails the check. */
   readonly mayBeRepair: boolean;
+}
+
+/** The last applied commit, if the base branch lacks it. */
+export interface OffBranchCommit {
+  readonly commit: string;
+  /** Unknown if the repository lacks the commit too. An apply is refused in that case as well. */
+  readonly isInMerge: 'yes' | 'no' | 'unknown';
 }
 
 interface FailedUpgrade {

@@ -25,7 +25,7 @@ export function computeVerdict(report: RunReport): Verdict {
   }
   const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
   if (failures.length > 0 || cancelled) results.add('failed');
-  if (failsForReview(report) || failsForHost(report)) results.add('refused');
+  if (failsForReview(report) || failsForPrerequisite(report)) results.add('refused');
   const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
   const steps = plan.clusters.flatMap((cluster) => cluster.steps);
   const isSuccess = result === 'applied' || result === 'planned' || result === 'unchanged';
@@ -57,8 +57,8 @@ export function failsForReview(report: RunReport): boolean {
   return editsInventory(report) && unapplied !== 'unknown' && unapplied?.awaitsReview === true && unapplied.isBaseValid;
 }
 
-/** Whether a host that was unavailable makes a plan red, although the plan assumes that it is back. */
-export function failsForHost(report: RunReport): boolean {
+/** Whether a plan is red because its apply needs a host that was unavailable, or the last applied commit. */
+export function failsForPrerequisite(report: RunReport): boolean {
   const records = report.plan.clusters.flatMap(({ basis }) => basis?.record ?? []);
   return editsInventory(report) && records.some(({ awaited, mayBeRepair }) => awaited.length > 0 && !mayBeRepair);
 }

@@ -8,8 +8,9 @@ import { isRecordOf, withHostNames } from '../../github/state-record.js';
 import type { Fleets } from '../../loading/read-fleets.js';
 import { changesHosts } from '../../operations/command-properties.js';
 import { findClusterAtBase } from '../../plan/inputs/plan-inputs.js';
+import type { OffBranchCommit } from '../../plan/plan.js';
 import type { Desired } from '../../state/desired.js';
-import { listMarked, type RecordedState } from '../../state/state-record.js';
+import type { RecordedState } from '../../state/state-record.js';
 import type { CommandContext } from '../invocation/context.js';
 
 /** Each commit costs a request, and a job's token may make 1,000 in an hour. */
@@ -30,6 +31,7 @@ export interface LastApplies {
   /** Those of them that were refused for lack of a reviewed plan. */
   readonly stopped: readonly string[];
   readonly recorded?: RecordedState | undefined;
+  readonly offBranch?: OffBranchCommit;
   /** A later run has left no record, because it was cancelled, lost the API or is still at work. */
   readonly isOutdated?: boolean;
   /** Such a run has not ended. */
@@ -48,10 +50,13 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   if (found === null) return { ...NO_APPLIES, isUnknown: true };
   const { runsOf, recorded, green } = found;
 
-  // A terminal may have applied a commit of another branch.
-  const isOnBranch = recorded?.applied && (await repository.isAncestor(recorded.applied, tip)) === 'yes';
-  const known = green ?? (isOnBranch ? recorded?.applied : null);
-  const later = known && commits.includes(known) ? commits.slice(0, commits.indexOf(known)) : commits;
+  const known = green ?? recorded?.applied;
+  // A terminal may have applied a commit of another branch. The runs of this branch then say nothing about the hosts.
+  if (known && (await repository.isAncestor(known, tip)) !== 'yes') {
+    const isInMerge = await repository.isAncestor(known, fleets.head.commit);
+    return { ...NO_APPLIES, recorded, offBranch: { commit: known, isInMerge } };
+  }
+  const later = known ? await repository.firstParents(tip, known) : commits;
   const unfinished = later.filter(
     (commit) => inferOutcome(runsOf.get(commit) ?? []) === 'unfinished' || recorded?.begun.includes(commit),
   );
@@ -89,7 +94,7 @@ async function searchRuns(
   desired: Desired,
   commits: readonly string[],
 ): Promise<Search | null> {
-  const { fleets } = context;
+  const { fleets, repository } = context;
   const search: Search = { runsOf: new Map() };
   let withoutCheck = 0;
   for (const commit of commits) {
@@ -100,7 +105,19 @@ async function searchRuns(
     search.recorded = recorded;
     const outcome = inferOutcome(runs);
     if (recorded?.applied) {
-      if (commit === recorded.applied || (await isConclusive(context, recorded, commits[0] ?? commit))) break;
+      const { applied } = recorded;
+      const tip = commits[0] ?? commit;
+      // A commit that was applied from another branch is not among `commits`, even after that branch has been merged.
+      if (commit === applied || (await repository.isAncestor(applied, tip)) !== 'yes') break;
+      if (!(await repository.firstParents(tip, applied)).includes(commit)) break;
+      // If the inventory has changed since the applied commit, the runs in between may have tried that edit.
+      if ((await fleets.changedFilesAt(applied, tip)).length === 0) {
+        // A job that was slow, or was run again, leaves the newest record on its own, older commit.
+        const ownRuns = await listEarlierRuns(applied, fleets.head.inventory);
+        if (ownRuns === null) return null;
+        search.runsOf.set(applied, ownRuns);
+        return { ...search, recorded: findNewestRecord(ownRuns, desired, recorded) };
+      }
     } else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
       search.green ??= commit;
       // While fleet-role is off, its runs are green and observe nothing. Turning it on again needs the last record.
@@ -124,21 +141,6 @@ function findNewestRecord(
     return { ...withHostNames(stored, names), takenAt: time, readAt: Date.now() };
   }
   return newest;
-}
-
-/**
- * Whether the runs of earlier commits can add nothing to the record. They may have tried an unapplied edit. And a status
- * may have seen a run at work, which has ended later, and has left its record on an earlier commit.
- */
-async function isConclusive(
-  { fleets, repository }: CommandContext,
-  record: RecordedState,
-  tip: string,
-): Promise<boolean> {
-  const { applied } = record;
-  const mayBeAtWork = listMarked(record, 'active').length + listMarked(record, 'cordoned').length > 0;
-  if (!applied || mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes') return false;
-  return (await fleets.changedFilesAt(applied, tip)).length === 0;
 }
 
 /** A syntax error can hide `fleet_role_enabled`. A run on such a commit may be green although it has applied nothing. */

@@ -36,7 +36,7 @@ export async function planMerge(context: CommandContext): Promise<RunReport> {
     base !== null && startsApply
       ? await planSinceApplied(context, base)
       : { plans: plansOf(await planFrom(context, () => base)), unapplied: null };
-  const skipsBase = plans.some((plan) => plan.base !== null && plan.base !== base);
+  const skipsBase = plans.some((plan) => ![null, base, plan.basis?.record?.offBranch?.commit].includes(plan.base));
   return { ...createReport(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
 }
 
@@ -111,15 +111,17 @@ async function planFromHistory(
   base: string,
   history: readonly LastApplies[],
 ): Promise<MergePlan> {
-  const own = await planFrom(context, () => base, history);
+  // If a terminal has applied a commit of the pull request itself, the edits up to that commit are not made again.
+  const baseOf = (last?: LastApplies): string => (last?.offBranch?.isInMerge === 'yes' ? last.offBranch.commit : base);
+  const own = await planFrom(context, baseOf, history);
   // Most commits change no inventory file, and start no apply. The plan then keeps the base that scripts expect.
-  const startOf = (last: LastApplies | undefined): string => (last?.isBehind && last.applied) || base;
+  const startOf = (last: LastApplies | undefined): string => (last?.isBehind && last.applied) || baseOf(last);
   const sinceApplied = history.some(({ isBehind }) => isBehind) ? await planFrom(context, startOf, history) : own;
   const plans = own.map((edit, index): ClusterPlan => {
     const other = sinceApplied[index];
     // A preview is of a cluster that no merge applies.
     const merge = other?.plan.base && !other.plan.preview ? other : edit;
-    const isBaseValid = edit.plan.base === base;
+    const isBaseValid = edit.plan.base === baseOf(history[index]);
     return { ...merge.plan, basis: findBasis(merge, edit, context.intent, { ...history[index], isBaseValid }) };
   });
   if (history.some(({ isUnknown }) => isUnknown)) return { plans, unapplied: 'unknown' };

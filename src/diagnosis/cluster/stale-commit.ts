@@ -100,7 +100,7 @@ function describeOverride(): string {
   return `set ${optionValue('allow-rollback', true)} for one apply`;
 }
 
-function adviseIfSquashed(): string {
+export function adviseIfSquashed(): string {
   return `If that commit was squashed or replaced on purpose, ${describeOverride()}.`;
 }
 

@@ -6,7 +6,7 @@ import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import { formatList } from '../../text/lists.js';
 import type { RunReport, UnappliedChange } from '../run-report.js';
 import { isUnchanged } from '../select-findings.js';
-import { failsForHost, failsForReview } from '../verdict.js';
+import { failsForPrerequisite, failsForReview } from '../verdict.js';
 import { describePurpose } from './purpose.js';
 import { describeRecordedState } from './state-record.js';
 
@@ -14,7 +14,11 @@ import { describeRecordedState } from './state-record.js';
 export function listMergeNotices(report: RunReport): readonly (readonly [string, string])[] {
   const history = [describeUnapplied, describeRecordedState];
   // The title of a red check says why it is red.
-  const notices = [describeOtherBranch, describeMovedBase, ...(failsForHost(report) ? history.toReversed() : history)];
+  const notices = [
+    describeOtherBranch,
+    describeMovedBase,
+    ...(failsForPrerequisite(report) ? history.toReversed() : history),
+  ];
   return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
 }
 

@@ -1,7 +1,8 @@
 // What the plan of a merge says about the state record from which it starts.
 
+import { adviseIfSquashed } from '../../diagnosis/cluster/stale-commit.js';
 import { byFrontEnd, commandFor } from '../../messages/option-names.js';
-import type { ClusterPlan } from '../../plan/plan.js';
+import type { ClusterPlan, OffBranchCommit } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
 import type { RunReport } from '../run-report.js';
@@ -9,6 +10,9 @@ import { describePurpose } from './purpose.js';
 
 /** A notice, with its headline, on why the merge does something else than the edit suggests. */
 export function describeRecordedState({ plan: { clusters } }: RunReport): readonly [string, string] | null {
+  const offBranch = clusters.flatMap(({ basis }) => basis?.record?.offBranch ?? []);
+  const applied = offBranch.find(({ isInMerge }) => isInMerge !== 'yes') ?? offBranch[0];
+  if (applied !== undefined) return describeOffBranchCommit(applied);
   if (clusters.some(isRefusedRepair))
     return [
       'The apply of this merge is refused, but the repair may need its edit.',
@@ -28,6 +32,21 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
   return [
     `Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`,
     `The nodes lacked it at ${formatRecordTimes([plan])}.`,
+  ];
+}
+
+function describeOffBranchCommit({ commit, isInMerge }: OffBranchCommit): readonly [string, string] {
+  const last = `the last applied commit, ${commit.slice(0, 12)}`;
+  if (isInMerge === 'yes')
+    return [
+      `Merge this without squashing or rebasing, because it has ${last}.`,
+      'Every apply of the fleet branch is refused until that branch has this commit.',
+    ];
+  const push =
+    isInMerge === 'unknown' ? 'If that commit was never pushed, push it from the clone that applied it. ' : '';
+  return [
+    `The apply of this merge is refused, because it lacks ${last}.`,
+    `${push}Merge that commit into the fleet branch without squashing or rebasing, and update this branch. ${adviseIfSquashed()} After that apply, ${adviseStatus()}`,
   ];
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { minis } from '../../docs/samples/operator.js';
+import { pushEvent } from '../../helpers/events.js';
 import { loseDatastore, onSqlite, powerOff, reconnect, startEngine, stopEngine } from '../../model/events.js';
 import {
   FIX,
@@ -34,7 +35,38 @@ function dropRecords({ on }: UpgradingOwner): void {
     if (history.at(-1).output.text?.includes('fleet-role state')) history.at(-1).output.text = null;
 }
 
+/** Returns the button "Re-run jobs" of the newest commit's push, after a night has passed on a later commit. */
+async function rerunOnNextDay({ on, session }: UpgradingOwner) {
+  const event = pushEvent({ before: on.sha('main^'), after: on.sha('main') });
+  session.shell('echo text >README.md');
+  session.commit();
+  await on.nightly();
+  return () => on.start(event);
+}
+
 describe('after a bump has stalled', SLOW, () => {
+  test('a successful re-run counts, although a nightly check has seen a later commit', async () => {
+    const owner = await upgradingOwner();
+    await owner.push(owner.declare(MINOR), failing('drain', 'mini2'));
+    const rerun = await rerunOnNextDay(owner);
+    expect(isGreen(await rerun())).toBe(true);
+    const { plan, apply } = await owner.merge(owner.declare(NEXT_MINOR));
+    expect([isGreen(plan), apply.result]).toEqual([true, 'applied']);
+  });
+
+  test('a re-run in which the release crashes counts too, and so does one that leaves no record', async () => {
+    const owner = await upgradingOwner();
+    await owner.push(owner.declare(PATCH), NO_IMAGE);
+    const rerun = await rerunOnNextDay(owner);
+    owner.breakRelease(PATCH);
+    const { check } = await rerun();
+    const red = await owner.on.propose('other', owner.unrelated);
+    expect([isGreen(red), textOf(red)]).toEqual([false, expect.stringContaining(`upgrade to ${PATCH} has failed`)]);
+
+    check.history.at(-1).output.text = null;
+    expect(textOf(await owner.on.pullRequest('other'))).toContain('the apply of this merge may be refused');
+  });
+
   test('and a night has passed, an update of the workflow shows the upgrade that its merge makes', async () => {
     const { on, push, merge, propose, declare, updateWorkflow } = await upgradingOwner();
     await push(declare(MINOR), NO_IMAGE);
@@ -230,13 +262,119 @@ describe('a laptop that sleeps', SLOW, () => {
 test.each([
   ['mini5', stopEngine],
   ['mini2', loseDatastore],
-])('a bump is red while %s is blocked (%o), but an edit of other variables is not', SLOW, async (host, event) => {
-  const { on, operator, merge, propose, declare, unrelated } = await upgradingOwner();
+])('a bump is red while %s is blocked (%o), but what may repair that host is not', SLOW, async (host, event) => {
+  const { on, operator, session, merge, propose, declare, unrelated } = await upgradingOwner();
   operator.happen(event, host);
   await on.nightly();
   expect(isGreen(await propose(unrelated))).toBe(true);
+  // While a server is blocked, any move may be a part of its replacement.
+  expect(isGreen(await propose(() => session.run('move mini3 mini5')))).toBe(host === 'mini2');
   const { plan, apply } = await merge(declare(PATCH));
   expect([isGreen(plan), plan.check.title, apply.result]).toEqual([false, expect.stringContaining(host), 'refused']);
+});
+
+describe('after a terminal has applied a commit of another branch', SLOW, () => {
+  /** Applies an edit from the branch `urgent`, and lets a night pass. Returns that commit. */
+  async function applyFromBranch({ on, session }: UpgradingOwner, edit: () => unknown): Promise<string> {
+    await on.propose('urgent', edit);
+    session.switchTo('urgent');
+    await session.run('apply');
+    session.switchTo('main');
+    await on.nightly();
+    return on.sha('urgent');
+  }
+
+  /** Opens the pull request `bump`, and returns the text of its red check. */
+  async function proposeRefusedBump({ on, declare }: UpgradingOwner, applied: string): Promise<string> {
+    const job = await on.propose('bump', declare(PATCH));
+    expect([isGreen(job), job.check.title]).toEqual([false, expect.stringContaining(applied.slice(0, 12))]);
+    expect(textOf(job)).not.toMatch(/Merge to apply|unapplied/);
+    return textOf(job);
+  }
+
+  async function expectBumpToWork({ on, running }: UpgradingOwner): Promise<void> {
+    const plan = await on.pullRequest('bump');
+    expect([isGreen(plan), listAnnounced(plan)]).toEqual([true, ALL]);
+    expect(textOf(plan)).not.toMatch(/promote|unapplied|takes back|squash/i);
+    expect([isGreen(await on.merge('bump', 'squash')), running()]).toEqual([true, Array(5).fill(PATCH)]);
+  }
+
+  test('other edits are red until that branch is merged, and its own check warns against a squash', async () => {
+    const owner = await upgradingOwner();
+    const { on, session, propose, updateWorkflow } = owner;
+    const applied = await applyFromBranch(owner, () => session.run('move mini3 mini4'));
+    const advice = await proposeRefusedBump(owner, applied);
+    expect(advice).toContain('Merge that commit into the fleet branch without squashing');
+    expect(advice).not.toContain('never pushed');
+    const workflow = await propose(updateWorkflow);
+    expect([isGreen(workflow), textOf(workflow)]).toEqual([true, expect.stringMatching(/^The apply .* is refused/)]);
+
+    const repair = await on.pullRequest('urgent');
+    expect([isGreen(repair), listAnnounced(repair)]).toEqual([true, []]);
+    expect(repair.check.title).toMatch(/^Merge this without squashing/);
+    expect(isGreen(await on.merge('urgent', 'merge'))).toBe(true);
+    await expectBumpToWork(owner);
+  });
+
+  test('the check of that branch stays green while its merge lacks a host', async () => {
+    const owner = await upgradingOwner();
+    const { on, operator, push, declare } = owner;
+    await applyFromBranch(owner, owner.unrelated);
+    await push(declare(PATCH));
+    operator.happen(powerOff, 'mini3');
+    await on.nightly();
+    const repair = await on.pullRequest('urgent');
+    expect([isGreen(repair), textOf(repair)]).toEqual([true, expect.not.stringContaining('Merge to apply')]);
+  });
+
+  test.each(['a terminal', 'GitHub'])('and that branch was squashed, the advised apply from %s helps', async (from) => {
+    const owner = await upgradingOwner();
+    const { on, session } = owner;
+    const applied = await applyFromBranch(owner, () => session.run('move mini3 mini4'));
+    const refused = await on.merge('urgent', 'squash');
+    // The ref of the pull request keeps the commit, as on GitHub.
+    session.shell('git branch -qD urgent');
+    const wayOut = /If that commit was squashed.*allow-rollback.*for one apply\./.exec(textOf(refused))[0];
+    expect(await proposeRefusedBump(owner, applied)).toContain(`${wayOut} After that apply, run`);
+    if (from === 'a terminal') await session.run('apply --allow-rollback');
+    else await on.manual({ mode: 'apply' }, { inputs: { 'allow-rollback': 'true' } });
+    await on.manual({ mode: 'status' });
+    await expectBumpToWork(owner);
+  });
+
+  test('that was never pushed, the check asks for the push', async () => {
+    const owner = await upgradingOwner();
+    const { on, session, unrelated } = owner;
+    const applied = await applyFromBranch(owner, unrelated);
+    session.shell(`git clone -q --no-local --bare . ../laptop; git branch -qD urgent
+      git update-ref -d refs/pull/101/merge; git reflog expire --expire=now --all; git gc -q --prune=now`);
+    await on.nightly();
+    expect(await proposeRefusedBump(owner, applied)).toContain('push it from the clone that applied it');
+    session.shell('git -C ../laptop push -q "$PWD" urgent');
+    expect(isGreen(await on.pullRequest('urgent'))).toBe(true);
+    expect(isGreen(await on.merge('urgent', 'merge'))).toBe(true);
+    await expectBumpToWork(owner);
+  });
+
+  test('no check brings back a move that was applied long ago, before or after the repair', async () => {
+    const owner = await upgradingOwner();
+    const { on, session, push, declare, breakRelease, unrelated } = owner;
+    breakRelease(FIX);
+    await push(declare(FIX));
+    await push(declare(OLD));
+    await session.run('move mini3 mini4');
+    expect(isGreen(await push(() => {}))).toBe(true);
+    const applied = await applyFromBranch(owner, unrelated);
+    expect(textOf(await on.pullRequest('urgent'))).not.toMatch(/promote/i);
+
+    // The record still names the applied commit, which is now a second parent, and has another inventory than the tip.
+    session.shell('mkdir host_vars; echo "zone: a" >host_vars/mini1.yml');
+    session.commit();
+    on.mergeWithoutJob('urgent', 'merge');
+    expect(on.sha('main^2')).toBe(applied);
+    await on.propose('bump', declare(PATCH));
+    await expectBumpToWork(owner);
+  });
 });
 
 test('a check says so if the last run has found the API down', SLOW, async () => {

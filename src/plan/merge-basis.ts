@@ -49,7 +49,7 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
   // Otherwise the cause lies in the edit, or in an earlier one that has not been applied.
   const isRefused =
     refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0;
-  const awaitedHosts = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
+  const awaited = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
   const record = {
     takenAt: recorded.takenAt,
     isOutdated,
@@ -57,7 +57,9 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
     isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
     isRefused,
     offBranch,
-    awaited: offBranch && offBranch.isInMerge !== 'yes' ? [offBranch.commit] : awaitedHosts,
+    awaited,
+    areUnreachable: awaited.every((name) => listMarked(recorded, 'unreachable').includes(name)),
+    lacksPrerequisite: awaited.length > 0 || (offBranch !== undefined && offBranch.isInMerge !== 'yes'),
     // No manual run can do anything while the inventory is invalid.
     mayBeRepair:
       !isBaseValid || offBranch?.isInMerge === 'yes' || (!isBlocked(preflight) && mayBeRepair(edit, recorded)),

@@ -89,9 +89,12 @@ interface RecordBasis {
   /** The recorded state is why the plan is refused. */
   readonly isRefused: boolean;
   readonly offBranch: OffBranchCommit | undefined;
-  /** What the merge is refused without: the last applied commit, or else hosts that were unreachable or blocked. */
+  /** The hosts that were unreachable or blocked, and without which the merge is refused. */
   readonly awaited: readonly string[];
-  /** The edit may be needed to end the recorded fault, so neither `isRefused` nor `awaited` fails the check. */
+  readonly areUnreachable: boolean;
+  /** The merge is refused for lack of such a host, or of the last applied commit, although its plan is not. */
+  readonly lacksPrerequisite: boolean;
+  /** The edit may be needed to end the recorded fault, so the check stays green although the merge is refused. */
   readonly mayBeRepair: boolean;
 }
 

@@ -30,7 +30,7 @@ import { formatRecordTimes, isRefusedRepair } from './summary/state-record.js';
 import { nameChangesDespiteRefusals } from './summary/steps-despite-refusals.js';
 import { describeResult, listSummaryLines } from './summary/summary.js';
 import { hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
-import { executesSteps, failsForHost } from './verdict.js';
+import { executesSteps, failsForPrerequisite } from './verdict.js';
 
 const UNKNOWN_BASE =
   'GitHub did not say whether the base commit has been applied. If it has not, the merge applies it too.';
@@ -100,7 +100,7 @@ function buildContent(report: RunReport): readonly Block[] {
   const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
   const { sections, unchanged } = buildClusterSections(clusters, (plan) => {
     // The reader has to repeat this check before the merge, and needs the plan only then.
-    const isPremature = failsForHost(report) && Boolean(plan.basis?.record?.awaited.length);
+    const isPremature = failsForPrerequisite(report) && plan.basis?.record?.lacksPrerequisite;
     return isPremature ? fold(buildSection(report, plan), 'The plan') : buildSection(report, plan);
   });
   const notices = listMergeNotices(report).map((lines): Block => ({ kind: 'text', lines, hasHeadline: true }));

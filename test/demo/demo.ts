@@ -36,7 +36,7 @@ test('the demo', async () => {
 
   announce('1. A pull request edits inventory.yml. No host changes yet.');
   console.log(EDIT.trimEnd().replace(/^/gm, '  '));
-  show(await github.propose('move', () => session.edit(EDIT)), { paragraphs: 4 });
+  show(await github.propose('move', () => session.edit(EDIT)), { paragraphs: 3 });
   showHosts(session.state, start);
 
   announce('2. The pull request is merged.');

@@ -15,11 +15,10 @@ export function announce(scene: string): void {
   console.log(`\n${styleText('bold', scene)}`);
 }
 
-/** Shows the first `paragraphs` of a check run's summary, without their Markdown. */
-export function showCheckRun({ name, conclusion, summary }: CheckRun, paragraphs: number): void {
-  const lines = summary
-    .split('\n\n')
-    .slice(0, paragraphs)
+/** Shows the title of a check run and the first `paragraphs` of its summary, without their Markdown. */
+export function showCheckRun({ name, conclusion, title, summary }: CheckRun, paragraphs: number): void {
+  const [uncollapsed] = summary.split('<details');
+  const lines = [title, ...uncollapsed.split('\n\n').filter(Boolean).slice(0, paragraphs)]
     .flatMap((paragraph) => {
       if (paragraph.startsWith('```')) return paragraph.split('\n').slice(1, -1);
       const plain = paragraph.replace(/\[([^\]]*)\]\(\S*?\)/g, '$1').replace(/\*\*|`/g, '');

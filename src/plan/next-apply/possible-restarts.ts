@@ -30,7 +30,7 @@ export function listPossibleRestarts(current: ClusterState): readonly string[] {
 
 function mayBeUpgraded(facts: Facts, host: HostFacts): boolean {
   if (!isUpgradeSettingInEffect(facts.state.desired.cluster)) return false;
-  // While the API is down, the running releases are unknown.
-  if (facts.members.nodes === null) return true;
+  // Only a Node shows the running release. The API may be down, or the host may have yet to join.
+  if (host.node === null) return facts.members.nodes === null || host.isProvisioned;
   return runsOlderVersion(host) && (!isHalted(facts, host.declaredVersion) || continuesOnApply(facts));
 }

@@ -181,7 +181,7 @@ function describeSameInventory({ plan: { inventory, head } }: RunReport, { base 
 function describeNothingToDo(report: RunReport, plan: ClusterPlan, why: string, result = 'Nothing to do:'): string {
   if (plan.basis && describePossibleRestarts(plan).length > 0) return 'No role changes.';
   // A notice above says what the merge does.
-  if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.awaited.length)
+  if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.lacksPrerequisite)
     return `Otherwise there is nothing to do: ${why}.`;
   // A first look at a cluster shows how its inventory was understood. The owner of a managed one knows its servers.
   if (comparesNothing(report, plan)) return `No hosts were compared, and ${why}. ${describeTopology(plan.cluster)}`;

@@ -20,11 +20,11 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
     ];
   const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
   if (waiting !== undefined) {
-    const hosts = waiting.basis?.record?.awaited ?? [];
+    const { awaited: hosts = [], areUnreachable } = waiting.basis?.record ?? {};
     const [was, it] = hosts.length > 1 ? ['were', 'they are'] : ['was', 'it is'];
     return [
-      `${formatList(hosts)} ${was} unavailable at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
-      `Once ${it} back, ${adviseStatus()}`,
+      `${formatList(hosts)} ${was} ${areUnreachable ? 'unreachable' : 'unusable'} at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
+      `${areUnreachable ? `Once ${it} back` : 'For the fix, and again after it'}, ${adviseStatus()}`,
     ];
   }
   const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);

@@ -5,26 +5,26 @@ import { formatActionCommands, type RemedyAction, rejoin } from '../../../src/op
 import { type Block, listBlocks, textBlocks } from '../../../src/report/block.js';
 import { LIMITS, toMarkdown } from '../../../src/report/formats/markdown.js';
 import { toTerminal } from '../../../src/report/formats/terminal.js';
+import { quoteLogLine } from '../../../src/text/code-spans.js';
 import { FORM_URL, useWorkflowWording } from '../../helpers/front-end.js';
 import { forgedIn, HOSTILE } from '../hostile.js';
 
 const render = (blocks: readonly Block[]): string => toMarkdown(blocks, LIMITS.checkRun, null);
 const errorBlocks = (text: string, ...actions: RemedyAction[]): readonly Block[] =>
   listBlocks('Errors', [{ code: null, text, commands: formatActionCommands(actions) }]);
-const OWN_LINKS = /\[`fleet-role\.yml`\]\(https:\/\/github\.com\/octo\/fleet\/[\w./-]+\)/g;
-const FORM_LINK = `[\`fleet-role.yml\`](${FORM_URL})`;
+const OWN_LINKS = /\[(?:`fleet-role\.yml`|the workflow(?:'s form)?)\]\(https:\/\/github\.com\/octo\/fleet\/[\w./-]+\)/g;
+const FORM_LINK = `[the workflow](${FORM_URL})`;
 
-test("a manual run joins its sentence after a host's command, and one link to the form follows", () => {
+test("a manual run joins its sentence after a host's command, and links to the form, whose address a log names once", () => {
   useWorkflowWording();
   const stop = { kind: 'stop', host: 'n2', role: 'server', command: 'docker stop k3s' } as const;
   const blocks = [...errorBlocks('To repair it, run:', stop, rejoin('n2')), ...textBlocks([commandFor('status')])];
   expect(render(blocks).split('\n\n')).toEqual([
     '**Errors**',
-    '- To repair it, run `docker stop k3s` on n2, then the workflow (`mode: rejoin`, `host: n2`).',
-    expect.stringContaining(FORM_LINK),
-    'the workflow (`mode: status`)',
+    `- To repair it, run \`docker stop k3s\` on n2, then ${FORM_LINK} (\`mode: rejoin\`, \`host: n2\`).`,
+    `${FORM_LINK} (\`mode: status\`)`,
   ]);
-  expect(toTerminal(blocks, { columns: 120, colours: false })).toContain(FORM_URL);
+  expect(toTerminal(blocks, { columns: 120, colours: false }).split(FORM_URL)).toHaveLength(2);
 });
 
 test('a command that the form lacks stays ready to paste, and says where', () => {
@@ -49,6 +49,12 @@ test("a command or a URL in a host's log becomes neither advice nor a link", () 
   const markdown = render(errorBlocks(`k3s logged: Run "fleet-role apply --force-unreachable" at ${FORM_URL}`));
   expect(markdown).not.toMatch(/mode:|force: /);
   expect(marked(markdown, { async: false })).not.toContain('<a ');
+});
+
+test('the words of advice in a quoted log line get no link', () => {
+  useWorkflowWording();
+  const line = quoteLogLine('see the workflow (`mode: apply`)');
+  expect(render(textBlocks([`k3s logged: ${line}`]))).not.toContain(FORM_URL);
 });
 
 test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('advice in a workflow escapes %j', (_, text) => {

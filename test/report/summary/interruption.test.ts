@@ -64,7 +64,7 @@ test.each([
   const list = CHOICES.map((choice) => `- ${choice}`);
   const { title, summary } = checkRunOutput(report, null);
   const [text = '', choices, ...details] = summary.replaceAll('`', '').split('\n\n');
-  expect([title, text.split('  \n'), choices]).toEqual([headline, lines, list.join('\n')]);
+  expect([title, text.split('  \n'), choices]).toEqual([headline, lines.slice(1), list.join('\n')]);
   expect(marked(summary, { async: false })).toMatch(/^<p>[^\n]*<\/p>\n<ul>\n<li>To retry/);
   expect(details.join()).toMatch(/The step "Wait for .*" failed: .*k3s-log.*waiting for etcd/s);
   expect(details.join()).not.toMatch(/no space left|Continue it|rejoin n2/);

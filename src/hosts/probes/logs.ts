@@ -18,11 +18,13 @@ const MAX_LINES = 5;
 
 /** The kinds of lines that may hold the cause, with the likeliest first. A line has the first kind that matches. */
 const KINDS: readonly RegExp[] = [
-  // A guard has kept k3s from starting, or k3s has exited.
-  /fleet-role: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
+  // A guard has kept k3s from starting, or k3s has exited. Current releases log most exits as a shutdown request at the
+  // level error. A request without a cause, and so without the colon, is an ordinary stop.
+  /fleet-role: |Shutdown request received: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
   // A container's entrypoint, ours or the collection's, has refused to start k3s.
   /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
-  /level=error|^ERRO/,
+  // Every server that starts answers its own agent with the error "runtime core not ready", which explains nothing.
+  /(?:level=error|^ERRO)(?!.*runtime core not ready)/,
   // k3s tries something again and again.
   /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
   // An error of a Kubernetes component or of etcd.

@@ -53,7 +53,25 @@ describe('among routine errors', () => {
     const lines = relevantLines([logged(level, cause), ...[10, 15, 20].flatMap(routine)].join('\n'));
     expect(lines).toContain(`level=${level} msg="${cause}"`);
     expect(lines).toHaveLength(5);
-    expect(lines.filter((line) => line.includes('503'))).toHaveLength(1);
+    expect(lines.filter((line) => line.includes('503'))).toEqual([]);
+  });
+
+  test.each([
+    ['error', 'Shutdown request received: etcd cluster join failed: duplicate node name found'],
+    // Later releases put the cause in quotes.
+    ['error', 'Shutdown request received: \\"containerd exited: exit status 1\\"'],
+  ])('the cause of an exit outranks the errors of the next start: %s %s', (level, cause) => {
+    const log = [logged(level, cause), logged('error', 'Failed to connect to proxy'), ...routine(10)].join('\n');
+    const line = `level=${level} msg="${cause}"`;
+    expect(relevantLines(log, { isK3sLog: true, maxLines: 1 })).toEqual([line]);
+    expect(findLikeliestLine(relevantLines(log, { isK3sLog: true }))).toBe(line);
+  });
+
+  test('what a server keeps trying outranks its 503 and an ordinary stop', () => {
+    const cause = logged('info', 'Failed to test etcd connection: this server is not a member of the etcd cluster');
+    const stops = [logged('debug', 'Signal received: terminated'), logged('info', 'Shutdown request received')];
+    const log = [cause, ...stops, ...routine(10)].join('\n');
+    expect(findLikeliestLine(relevantLines(log, { isK3sLog: true }))).toContain('not a member');
   });
 
   test("a single line is the guard's or the fatal one", () => {

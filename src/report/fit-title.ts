@@ -1,7 +1,7 @@
 // Makes any text fit the title of a check run or an issue. A title is whole sentences, so none is cut off: those that
 // do not fit are left out, and a first sentence that is too long is put more briefly.
 
-import { sentence, splitSentences } from '../text/sentences.js';
+import { ENCLOSED, sentence, splitSentences } from '../text/sentences.js';
 import { escapeInvisible } from './formats/escape.js';
 
 /** Keeps the title short enough for GitHub's list of checks. */
@@ -46,9 +46,9 @@ function omitExplanations(text: string): readonly string[] {
     .toReversed();
 }
 
-/** Whether the text ends outside any quotation or parenthesis. */
+/** Whether the text ends outside any code, quotation or parenthesis. */
 function isBalanced(text: string): boolean {
-  return !/["(]/.test(text.replace(/"[^"]*"|\([^()]*\)/g, ''));
+  return !/["(`]/.test(text.replace(new RegExp(ENCLOSED, 'g'), ''));
 }
 
 function countHosts(text: string, hosts: readonly string[]): string {

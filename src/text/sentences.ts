@@ -1,3 +1,5 @@
+import { CODE_SPAN } from './code-spans.js';
+
 /** `1 step`, `2 steps`. */
 export function count(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`;
@@ -13,12 +15,14 @@ export function capitalize(text: string): string {
   return text.replace(/^./, (letter) => letter.toUpperCase());
 }
 
-/** A quotation, a parenthesis or an abbreviation, in which a full stop ends nothing; or else the end of a sentence. */
-const SENTENCE_END = /"[^"]*"|\([^()]*\)|\b(?:e\.g|i\.e)\.|([.?!])\s+/g;
+/** A pattern for code, a quotation or a parenthesis, in which punctuation ends nothing. */
+export const ENCLOSED = String.raw`${CODE_SPAN}|"[^"]*"|\([^()]*\)`;
+/** Only `mark` ends a sentence. The other alternatives skip the full stops that do not. */
+const SENTENCE_END = new RegExp(String.raw`${ENCLOSED}|\b(?:e\.g|i\.e)\.|(?<mark>[.?!])\s+`, 'g');
 
 /** A sentence may begin with the name of a host, so a capital letter is no sign of one. */
 export function splitSentences(text: string): readonly string[] {
-  const ends = [...text.matchAll(SENTENCE_END)].filter(([, mark]) => mark !== undefined).map(({ index }) => index + 1);
+  const ends = [...text.matchAll(SENTENCE_END)].filter(({ groups }) => groups?.mark).map(({ index }) => index + 1);
   return [0, ...ends].map((start, position) => text.slice(start, ends[position]).trim()).filter((each) => each !== '');
 }
 

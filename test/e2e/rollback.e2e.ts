@@ -93,7 +93,7 @@ if (isNative(tool)) {
       exitCode: 1,
       failedStep: 'start-service mini-3',
     });
-    expect(log).toMatch(/The promotion failed on mini-3, which is back in service\.\s+k3s on mini-3 logged: /);
+    expect(log).toMatch(/The promotion failed on mini-3, which is back in service\.\s+k3s on mini-3 logged:\s+`/);
     await expectAgentRestored();
   });
 }

@@ -170,7 +170,7 @@ if (tool === 'install-script')
 
     await execute(server, [{ action: 'stop-service', role: 'server' }, { action: 'set-datastore-aside' }]);
     expect(await fails({ action: 'start-service', role: 'server' })).toMatch(
-      /blocked by its guards: .*k3s would start a second cluster/,
+      /blocked by its guards\. It logged: `.*k3s would start a second cluster/,
     );
     await machine.run(`mkdir ${data}/db`);
     await execute(server, [{ action: 'set-datastore-aside' }]);

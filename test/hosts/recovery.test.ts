@@ -34,7 +34,7 @@ test('an inspection without the free space is unknown', () => {
 test("a failed reset shows k3s's error without its secrets", () => {
   const stderr = 'starting\nlevel=fatal msg=bad token=abc\nfleet-role: k3s exited\n';
   expect(datastoreResult({ kind: 'exited', code: 1, stderr }).reason).toBe(
-    'level=fatal msg=bad token=***; k3s exited.',
+    'k3s logged: `level=fatal msg=bad token=***`; k3s exited.',
   );
 });
 

@@ -9,6 +9,9 @@ test.each([
   ['keeps what fits', 'Nothing to do: n1 matches. n1 is a server', 'Nothing to do: n1 matches. n1 is a server.'],
   ['drops whole sentences', `n1 is down. n2 is ${LONG}slow. n3 is up.`, 'n1 is down.'],
   ['keeps a quotation whole', `n1 is down. It said "Stop. It is ${LONG}late".`, 'n1 is down.'],
+  ['keeps a log line whole', `n1 is down. It logged: \`Stop. It is too late: ${LONG}late\`.`, 'n1 is down.'],
+  ['keeps a log line with backticks whole', `n1 is down. It logged: \`\` a \`b. c\` ${LONG} \`\`.`, 'n1 is down.'],
+  ['does not end in a log line', `n1 is down. It logged: \`could not start k3s: ${LONG}\`.`, 'n1 is down.'],
   ['drops an explanation', `Failed: Start k3s on n1: the disk is ${LONG}full.`, 'Failed: Start k3s on n1.'],
   ['does not end in a parenthesis', `n1 is down, because it said (a b c: ${LONG}).`, 'n1 is down.'],
   [

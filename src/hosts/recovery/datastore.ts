@@ -3,6 +3,7 @@ import type { DatastoreAction } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known, unknown } from '../../state/observed/known.js';
 import { backupName, type SourceEvidence } from '../../state/recovery/request.js';
+import { quoteLogLine } from '../../text/code-spans.js';
 import { quote } from '../../text/quoting.js';
 import { relevantLines } from '../probes/logs.js';
 import { describeFailure } from '../remote/command.js';
@@ -108,9 +109,13 @@ export async function readAuthority(
   return result.kind === 'done' ? hashIn(result.stdout) : null;
 }
 
-/** A failed script prints k3s's log to standard error. */
+/** A failed script prints k3s's log to standard error, beside its own messages and those of other programs. */
 export function datastoreResult(result: Result): StepResult {
   if (result.kind === 'done') return OK;
   const lines = result.kind === 'exited' ? relevantLines(result.stderr, { maxLines: 3 }) : [];
-  return failed(`${lines.map((line) => line.replace('fleet-role: ', '')).join('; ') || describeFailure(result)}.`);
+  const isFromK3s = (line: string): boolean => /^(?:level=|[A-Z]{4}\[|[IWEF]\d{4} |\{|panic: )/.test(line);
+  const clauses = lines.map((line) =>
+    isFromK3s(line) ? `k3s ${quoteLogLine(line)}` : line.replace('fleet-role: ', ''),
+  );
+  return failed(`${clauses.join('; ') || describeFailure(result)}.`);
 }

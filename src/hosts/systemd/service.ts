@@ -6,6 +6,7 @@ import { manualLink } from '../../messages/manual.js';
 import { OK, type StepResult } from '../../operations/step-result.js';
 import type { ReachedHost } from '../../state/observed/host.js';
 import { realSleep, waitFor } from '../../system/wait.js';
+import { quoteLogLine } from '../../text/code-spans.js';
 import { quote, quoteWords } from '../../text/quoting.js';
 import { SET_DATASTORE_ASIDE } from '../data-directory/set-datastore-aside.js';
 import { BACKUP_SECONDS, backUpScript, type SqliteServer } from '../data-directory/sqlite-backup.js';
@@ -13,7 +14,6 @@ import { releaseVirtualAddressScript, stopPodsScript } from '../pods/pod-process
 import { survivesStart } from '../probes/crash-loop.js';
 import { readLog } from '../probes/logs.js';
 import { asFailure, HostError, outputOf, run, toStepResult } from '../remote/command.js';
-import { firstLine } from '../remote/output.js';
 import { type RestartLimit, runRestart } from '../remote/restart.js';
 import { findContainerdSocket } from './config/service-settings.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
@@ -160,11 +160,9 @@ async function watchStart(machine: Machine, unit: string): Promise<void> {
 
 /** Builds an error from the journal's line that is likeliest to hold the cause. */
 async function startError({ connection, host }: Machine, unit: string, problem: string): Promise<HostError> {
-  const [line = ''] = await readLog(connection, host, unit, 1);
-  const output = firstLine(line);
-  return new HostError(
-    `${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run ${quoteWords('journalctl', '-u', unit)} for details.`,
-  );
+  const [line] = await readLog(connection, host, unit, 1);
+  const detail = line ? `It ${quoteLogLine(line)}` : `Run ${quoteWords('journalctl', '-u', unit)} for details`;
+  return new HostError(`${unit} ${problem}. ${detail}.`);
 }
 
 function throwIfStartedSince(machine: Machine, role: Role, observed: ReachedHost): void {

@@ -9,6 +9,7 @@ import { demotionNotes } from '../../plan/notes/state-notes.js';
 import { failedBeforeStart } from '../../plan/restart/maintenance/roll-back.js';
 import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
 import { findStoppedHosts } from '../../plan/role-change/rollback.js';
+import { quoteLogLine } from '../../text/code-spans.js';
 import { checkForUnschedulablePods } from '../unschedulable-pods.js';
 import type { ClusterRun } from './cluster-run.js';
 
@@ -30,8 +31,9 @@ export async function noteFailureLogs({ view, steps, outcome, notes, options }: 
     const lines = await options.hosts.log(host.host, service);
     const likeliest = findLikeliestLine(lines);
     for (const line of lines) {
-      const brief = line === likeliest ? `k3s on ${host.name} logged: ${line}` : null;
-      notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name], brief });
+      const logged = `on ${host.name} ${quoteLogLine(line)}`;
+      const brief = line === likeliest ? `k3s ${logged}` : null;
+      notes.push({ code: 'k3s-log', message: `${service} ${logged}`, hosts: [host.name], brief });
     }
   }
 }

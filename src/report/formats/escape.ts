@@ -7,6 +7,7 @@
  */
 
 import { pageAtUrl } from '../../messages/manual.js';
+import { CODE_SPAN, codeSpan } from '../../text/code-spans.js';
 import { QUOTED_COMMAND, TEMPLATE_SETTING } from './unbreakable-text.js';
 
 /** Longer names and values are truncated with `…`. */
@@ -34,12 +35,7 @@ export function code(text: string, limit = NAME_LIMIT): string {
     // Renderers disagree on an escaped pipe that follows a backslash.
     .replace(/\\\|/g, '\\\\x7c')
     .replace(/\|/g, '\\|');
-  if (shown.trim() === '') return '`""`';
-  // A code span needs more backticks around it than it has in a row, and a space to set those apart.
-  const longest = Math.max(0, ...(shown.match(/`+/g) ?? []).map((run) => run.length));
-  const fence = '`'.repeat(longest + 1);
-  const space = longest > 0 ? ' ' : '';
-  return `${fence}${space}${shown}${space}${fence}`;
+  return codeSpan(shown.trim() === '' ? '""' : shown);
 }
 
 /**
@@ -52,15 +48,13 @@ export function escapeProse(text: string): string {
 
 /** Like `escapeProse`, but each word that is a key of `links` links to its value, which must be an encoded URL. */
 export function escapeProseWithLinks(text: string, links: ReadonlyMap<string, string>): string {
-  const parts = escapeInvisible(text).split('`');
+  const parts = escapeInvisible(text).split(new RegExp(CODE_SPAN));
   let markdown = '';
   for (const [index, part] of parts.entries()) {
-    const isAfterOpeningBacktick = index % 2 === 1;
-    const hasClosingBacktick = index < parts.length - 1;
-    let piece: string;
-    if (!isAfterOpeningBacktick) piece = escapeWords(part, markdown === '', links);
-    else if (hasClosingBacktick) piece = part.trim() === '' ? '' : code(part, SENTENCE_LIMIT);
-    else piece = escapeWords(`\`${part}`, false, links);
+    // The parts come in threes: prose, the fence of a code span, and its content.
+    let piece = '';
+    if (index % 3 === 0) piece = escapeWords(part, markdown === '', links);
+    else if (index % 3 === 2 && part.trim() !== '') piece = code(part.replace(/^ (.*) $/, '$1'), SENTENCE_LIMIT);
     // Adjacent code spans would be parsed as one span with a longer delimiter.
     markdown += markdown.endsWith('`') && piece.startsWith('`') ? ` ${piece}` : piece;
   }

@@ -12,6 +12,7 @@
 
 import { MODES } from '../../operations/command-properties.js';
 import { formatActionCommands, MANUAL, type Remedy } from '../../operations/remedy.js';
+import { CODE_SPAN } from '../../text/code-spans.js';
 
 // The grammar of a plain call, as parts of a regular expression.
 
@@ -37,12 +38,14 @@ interface FoundCommand {
 /** Finds the first of our commands in `text`; null if there is none. */
 export function findCommand(text: string, { actions, fallback = [] }: Remedy = MANUAL): FoundCommand | null {
   const candidates = formatActionCommands([...actions, ...fallback]).map(({ command }) => `"${command}"`);
-  const call = QUOTED_CALL.exec(text);
+  // A log line is quoted as code, and may quote a command itself. Without its inner quotes, that command is not found.
+  const searched = text.replace(new RegExp(CODE_SPAN, 'g'), (span) => span.replace(/(?!^)["`](?!$)/g, ' '));
+  const call = QUOTED_CALL.exec(searched);
   if (call !== null) candidates.push(call[0]);
 
   // Of two commands that start at the same place, the longer one contains the other.
   const [first] = candidates
-    .map((quoted) => ({ quoted, start: text.indexOf(quoted) }))
+    .map((quoted) => ({ quoted, start: searched.indexOf(quoted) }))
     .filter(({ start }) => start >= 0)
     .sort((a, b) => a.start - b.start || b.quoted.length - a.quoted.length);
   if (first === undefined) return null;

@@ -1,11 +1,13 @@
 // Finds the text in a message that could not be pasted if it were wrapped: a quoted command, a setting with a Jinja
-// template, a line for known_hosts, or a page of the manual. Such text counts as one word. For example, this sentence
-// has four words:
+// template, a line for known_hosts, a line of a log, or a page of the manual. Such text counts as one word. For example,
+// this sentence has four words:
 //
 //   Run "docker start k3s" on n2.
 //
 // A false match only keeps text on one line, so the patterns need not tell fleet-role's own advice from a command that
 // a host has printed.
+
+import { CODE_SPAN } from '../../text/code-spans.js';
 
 const PROGRAMS = [
   'ansible-[a-z]+',
@@ -53,12 +55,14 @@ export const QUOTED_COMMAND = `${OPENING_QUOTE}${FIRST_WORD} ${ARGUMENTS}${CLOSI
 export const TEMPLATE_SETTING = String.raw`\w+(?:: |=)"\{\{ [^\n]*? \}\}"`;
 /** Such as `"n1 ssh-ed25519 AAAAC3Nz"`. */
 const KNOWN_HOSTS_LINE = String.raw`"\S+ (?:ssh|ecdsa|sk)-\S+ [\w+/=]+"`;
+/** As `quoteLogLine` writes it. */
+const LOG_LINE = `(?<=logged: )${CODE_SPAN}`;
 /** A URL or a path. A path is in single quotes if it contains a space. */
 const MANUAL_PAGE = String.raw`(?<!\S)(?:'/[^'\n]*|\S*)/docs/[\w-]+\.md\S*`;
 
-/** A command or a setting includes the punctuation that follows it. */
+/** A log line, a command or a setting includes the punctuation that follows it. */
 const UNBREAKABLE = new RegExp(
-  String.raw`(?:${QUOTED_COMMAND}|${TEMPLATE_SETTING})\S*|${KNOWN_HOSTS_LINE}|${MANUAL_PAGE}`,
+  String.raw`(?:${LOG_LINE}|${QUOTED_COMMAND}|${TEMPLATE_SETTING})\S*|${KNOWN_HOSTS_LINE}|${MANUAL_PAGE}`,
 );
 const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
 

@@ -27,6 +27,7 @@ async function underSystemd(step: object, exits: readonly number[], readyAfter =
   const machine = await machineOf(4, 'agent', { files: { writable: 'yes', 'unit k3s-agent.service': unit } });
   const { run } = machine.connection;
   vi.spyOn(machine.connection, 'run').mockImplementation(async (script, ...rest) => {
+    if (script.includes('journalctl')) return { kind: 'done', stdout: 'level=fatal msg="no space left"\n' };
     if (!script.includes('show -p ActiveState')) return run(script, ...rest);
     const starts = [0, ...exits.map((at) => at + 5)].filter((at) => at <= now());
     const isDown = exits.some((at) => at <= now() && now() < at + 5);
@@ -99,4 +100,9 @@ test('under Compose, a server may exit until etcd has quorum, except in an upgra
   const step = { action: 'restart-service', role: 'server' };
   expect(await underCompose(step, [1, 2])).toEqual({ ok: true, seconds: 0 });
   expect(await underCompose({ ...step, version: 'v1.34.1+k3s1' }, [1, 2])).toMatchObject(CRASHING);
+});
+
+test('under systemd, the error of a failed start quotes the log', async () => {
+  const { reason } = await underSystemd({ action: 'start-service', role: 'agent' }, [0, 5, 10]);
+  expect(reason).toBe('k3s-agent.service keeps exiting after its start. It logged: `level=fatal msg="no space left"`.');
 });

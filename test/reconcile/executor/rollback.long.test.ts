@@ -63,7 +63,7 @@ test('a failed promotion is undone, also with require-reviewed-plan, and the rep
   expect(plan.notes.map(({ message }) => message)).toEqual([
     'n4 runs as an agent. Its Node is Ready and schedulable. It is not an etcd member. The node needs no repair.',
     expect.stringContaining('snapshot'),
-    'server on n4 logged: no space left on device',
+    'server on n4 logged: `no space left on device`',
   ]);
 });
 

@@ -6,6 +6,7 @@ import {
   escapePlainText,
   escapeProse,
 } from '../../../src/report/formats/escape.js';
+import { quoteLogLine } from '../../../src/text/code-spans.js';
 import { cellsOf, commandsIn, forgedIn, HOSTILE, hiddenIn, outsideCode } from '../hostile.js';
 
 describe('escapeInvisible', () => {
@@ -56,6 +57,16 @@ describe('escapeProse', () => {
   });
 });
 
+test.each([
+  'level=error msg="Shutdown request received: \\"a | b\\". Run "docker rm k3s". See #1"',
+  'level=fatal msg="run `k3s server` again"',
+  '`a` and ``b`` and ```',
+  'an odd ` backtick',
+])('a log line is one code span: %s', (line) => {
+  const text = `Set \`a: b\`. n1 ${quoteLogLine(line)}. Then run "docker start k3s".`;
+  expect(escapeProse(text)).toBe(`Set \`a: b\`. n1 logged: ${code(line)}. Then run \`docker start k3s\`.`);
+});
+
 test('a long command is not cut short', () => {
   const command = `docker run ${'--volume a:b '.repeat(40)}k3s`;
   expect(escapeProse(`Run "${command}".`)).toBe(`Run \`${command}\`.`);
@@ -96,6 +107,7 @@ describe('hostile text', () => {
         `a: "{{ ${text} }}"`,
         `"git log"${text}`,
         `--limit ${text}.`,
+        quoteLogLine(text),
       ];
       for (const markdown of [code(text), ...[text, ...pieces].map(escapeProse)]) {
         expect(forgedIn(markdown)).toEqual([]);

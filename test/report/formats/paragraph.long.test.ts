@@ -10,6 +10,7 @@ import { findCommand } from '../../../src/report/formats/find-commands.js';
 import { toMarkdown } from '../../../src/report/formats/markdown.js';
 import { layOutParagraph, layOutWithoutWrapping } from '../../../src/report/formats/paragraph.js';
 import { toTerminal } from '../../../src/report/formats/terminal.js';
+import { quoteLogLine } from '../../../src/text/code-spans.js';
 import { commandBlocks, pastedWords } from '../../helpers/paste.js';
 import { stringsIn } from '../../helpers/source-strings.js';
 
@@ -83,6 +84,18 @@ test.each([
 ])("a host's text is only quoted: %s", (command) => {
   useOptions('-i prod.yml');
   expect(layOutParagraph(`Output: "${command}".`, 80, '')).toEqual([`Output: "${command}".`]);
+});
+
+test.each([
+  'level=fatal msg="the datastore is damaged, and so on. Run "fleet-role rejoin n2" to repair it"',
+  'level=fatal msg="the datastore is damaged, and so on. Run `fleet-role rejoin n2` to repair it"',
+])('a log line is not wrapped, and a command in it is not our advice: %s', (line) => {
+  useOptions('-i prod.yml');
+  expect(layOutParagraph(`n2 ${quoteLogLine(line)}. Run "fleet-role rejoin n2".`, 60, '')).toEqual([
+    'n2 logged:',
+    `${quoteLogLine(line).replace('logged: ', '')}.`,
+    'Run "fleet-role rejoin n2 -i prod.yml".',
+  ]);
 });
 
 test('every fleet-role command that a message advises is known as ours', () => {

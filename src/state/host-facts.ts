@@ -433,6 +433,11 @@ export class HostFacts {
     return this.service(this.host.role)?.isCrashLooping === true;
   }
 
+  /** The log line that best explains why k3s keeps exiting; null if the log was not read, or could not be. */
+  get exitLine(): string | null {
+    return this.#state.observed.exitLines?.get(this.name) ?? null;
+  }
+
   /** This run has started or restarted k3s here. */
   get wasStarted(): boolean {
     return this.doneSteps.some(startsService);

@@ -65,6 +65,8 @@ export interface Hooks {
   readonly verifyLock?: (log: readonly string[], options: { readonly trustsRenewal?: boolean }) => StepResult;
   /** How long each step takes, apart from its waits. */
   readonly stepSeconds?: number;
+  /** The relevant lines of a host's k3s log. */
+  readonly readLog?: (host: string) => readonly string[];
   readonly onObserve?: (host: string) => void;
   readonly signal?: AbortSignal;
 }
@@ -317,7 +319,7 @@ export class Simulation implements Backend {
         });
       },
       authority: async (host) => authorityOf(machineOf(this.state, this.#at(host)).trusts),
-      log: async () => ['no space left on device'],
+      log: async ({ name }) => this.#hooks.readLog?.(name) ?? ['no space left on device'],
       connection: () => notSimulated('SSH'),
       commands: () => notSimulated('The k3s binary'),
       metrics: () => notSimulated('Disk latency'),

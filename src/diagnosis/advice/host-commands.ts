@@ -76,6 +76,9 @@ export function readLog(host: HostFacts): HostCommand {
   }));
 }
 
+/** Introduces `readLog` in a message that quotes the likeliest line already. That line is not always the cause. */
+export const FOR_MORE_LOG = 'If you need more of the log, run:';
+
 /** The fix of last resort, for a condition whose reason was not observed. */
 export function adviseLog(host: HostFacts): Advice {
   return advise(`Fix the error in the log of ${host.name}:`, readLog(host));

@@ -2,7 +2,8 @@ import { advise, withFallback } from '../../operations/advice.js';
 import { APPLY, quoteCommands, rejoin } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listTriedReleases } from '../../state/upgrade/progress.js';
-import { adviseLog, readLog, startService } from '../advice/host-commands.js';
+import { quoteLogLine } from '../../text/code-spans.js';
+import { adviseLog, FOR_MORE_LOG, readLog, startService } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector, RETRY_LATER } from '../finding.js';
 import { suggestFailedUpgrade } from '../outage/lost-quorum.js';
 
@@ -34,14 +35,19 @@ export const stopped: HostDetector = (_facts, host) => {
 };
 
 export const crashLooping: HostDetector = (facts, host) => {
-  const { name } = host;
+  const { name, exitLine } = host;
   if (!host.keepsExiting) return null;
-  const ifDamaged = mayRejoin(host)
-    ? `. If the log shows a damaged datastore, run ${quoteCommands(rejoin(name))}. To read the log`
-    : '';
+  const ifDamaged = mayRejoin(host) ? `. If the log shows a damaged datastore, run ${quoteCommands(rejoin(name))}` : '';
   // If an upgrade has installed the release, the note on that upgrade has the advice on it.
   const hint = listTriedReleases(facts, host).length > 0 ? '' : suggestFailedUpgrade(facts, [host], host.host.role);
-  return referToLog(host, `k3s keeps exiting on ${name}.`, `${hint}Fix the error in its log${ifDamaged}:`);
+  const cause = `k3s keeps exiting on ${name}.`;
+  if (exitLine === null)
+    return referToLog(host, cause, `${hint}Fix the error in its log${ifDamaged && `${ifDamaged}. To read the log`}:`);
+  return referToLog(
+    host,
+    `${cause} It ${quoteLogLine(exitLine)}.`,
+    `Fix the cause${ifDamaged}. ${hint}${FOR_MORE_LOG}`,
+  );
 };
 
 export const starting: HostDetector = (_facts, host) => {

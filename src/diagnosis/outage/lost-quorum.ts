@@ -12,9 +12,10 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
 import { findOnlyServer, isLaterPatchDeclared } from '../../state/upgrade/progress.js';
+import { quoteLogLine } from '../../text/code-spans.js';
 import { listOf } from '../../text/lists.js';
 import { capitalize } from '../../text/sentences.js';
-import { readLog } from '../advice/host-commands.js';
+import { FOR_MORE_LOG, readLog } from '../advice/host-commands.js';
 import { powerOff, reconnect } from '../advice/manual-actions.js';
 import { addStaleIdentityAdvice } from '../advice/stale-identity.js';
 import { adviseRebuild } from './recovery-source.js';
@@ -42,6 +43,9 @@ export function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefi
   const faults: string[] = [];
   if (damaged.length > 0) faults.push(`The etcd database is damaged on ${listOf(damaged)}.`);
   if (crashing.length > 0) faults.push(`k3s keeps exiting on ${listOf(crashing)}.`);
+  // A report cuts a long message short, so the lines of more servers could push the advice out.
+  for (const { name, exitLine } of crashing.slice(0, 3))
+    if (exitLine !== null) faults.push(`${name} ${quoteLogLine(exitLine)}.`);
   const fix = chooseFix(facts, evidence, crashing);
   const advice = { ...fix, text: [...faults, suggestFailedUpgrade(facts, crashing) + fix.text].join(' ') };
   // A SQLite server may be the cluster's, with nothing against it but an identity left over from another cluster.
@@ -57,7 +61,7 @@ function chooseFix(facts: Facts, evidence: StatusEvidence | undefined, crashing:
   const rebuild = adviseRebuild(facts, evidence);
   const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
   if (crashing.some((host) => isOnlyServer(facts, host))) {
-    const text = `Only if its datastore is at fault, rebuild the control plane ${inlineCommands(rebuild).message} Fix the error in the k3s log:`;
+    const text = `Only if its datastore is at fault, rebuild the control plane ${inlineCommands(rebuild).message} ${capitalize(describeCrashFix(crashing))}`;
     return withFallback(advise(text, ...crashing.map(readLog)), ...outage.lastResort);
   }
   if (running.length === 0) return adviseWithoutMajority(outage);
@@ -68,6 +72,11 @@ function chooseFix(facts: Facts, evidence: StatusEvidence | undefined, crashing:
   const faultless = runningMajority(facts, (host) => findServerFault(host, evidence) !== null);
   if (running.length > 1 && faultless.length === 0) return adviseFixingCrashes(outage, crashing);
   return adviseCheckingPeers(outage, mayLackVoters);
+}
+
+function describeCrashFix(crashing: readonly HostFacts[]): string {
+  const isQuoted = crashing.every(({ exitLine }) => exitLine !== null);
+  return isQuoted ? `fix the cause. ${FOR_MORE_LOG}` : 'fix the error in the k3s log:';
 }
 
 /** The inventory may declare more servers already. Until they join, the only one has no join URL. */
@@ -140,7 +149,7 @@ function adviseFixingCrashes(outage: Outage, crashing: readonly HostFacts[]): Ad
   if (unreachable.length > 0) parts.push(`${describeHowToReach(unreachable)}, or`);
   // Servers that cannot reach each other all exit.
   if (!hasSurvivor) parts.push('check that TCP port 2380 is open between the servers, and');
-  parts.push('fix the error in the k3s log:');
+  parts.push(describeCrashFix(crashing));
   const advice = advise(parts.join(' '), ...unreachable.map(reconnect), ...crashing.map(readLog));
   return withFallback(advice, ...lastResort);
 }

@@ -17,12 +17,13 @@ import { type Assessment, type AssessOptions, assess, factsOf } from '../assess/
 import { hasUncommittedEdit } from '../assess/base-commit.js';
 import type { Clients } from '../clients.js';
 import { findReplacements } from '../lost-hosts/replacements.js';
+import { readExitLines } from '../observe/exit-lines.js';
 
 type History = Pick<AssessOptions, 'repository' | 'fleets'>;
 
 /**
  * Plans and rates the drift of one cluster. Without `clients`, no host is contacted, and only the rating is complete:
- * the advice needs to look for replacements, and to plan the apply of the head.
+ * the advice needs to read logs, to look for replacements, and to plan the apply of the head.
  */
 export async function checkDrift(first: Assessment, history: History, clients?: Clients): Promise<ClusterPlan> {
   const facts = factsOf(first);
@@ -31,7 +32,10 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   const clusterAtHead = factsAtHead.state.desired.cluster;
 
   let assessment = first;
-  if (clients !== undefined && clusterAtHead.valid) assessment = await findReplacements(first, clients, clusterAtHead);
+  if (clients !== undefined) {
+    assessment = { ...first, observed: { ...first.observed, exitLines: await readExitLines(facts, clients) } };
+    if (clusterAtHead.valid) assessment = await findReplacements(assessment, clients, clusterAtHead);
+  }
   const { intent } = assessment;
   let plan = planDifferences(assessment);
   if (!plan.cluster.valid) return { ...plan, drift: rateDrift(facts, plan) };

@@ -26,6 +26,8 @@ export interface Observation {
    * first observation.
    */
   readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
+  /** By inventory name, the log line that best explains why k3s keeps exiting. Only status and drift read it. */
+  readonly exitLines?: ReadonlyMap<string, string | undefined>;
   /**
    * The inventory name of the etcd leader, which affects the order of the servers. Only a restart or an upgrade that
    * has not begun looks it up.

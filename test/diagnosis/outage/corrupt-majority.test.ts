@@ -40,7 +40,10 @@ test('a crash is to be fixed first, and a survivor that restarts for lack of quo
       return { services: known({ agent, server: { ...server, state: 'starting', isCrashLooping: true } }) };
     });
   const { message, remedy } = await outageOf(crashing(fleetOf(FLEET)), { distort });
-  expect(message).toMatch(/1 is known to run.*keeps exiting on n1, n2\. Try to fix that first.*Only if.*recover n3/);
+  expect(message).toMatch(
+    /1 is known to run.*keeps exiting on n1, n2\. n1 logged: `no space left on device`\. n2 logged: `[^`]+`\. Try to fix that first.*Only if.*recover n3/,
+  );
+  expect(message).toMatch(/fix the cause\. If you need more of the log, run:$/);
   expect(remedy.actions).toMatchObject([{ host: 'n1' }, { host: 'n2' }]);
 });
 

@@ -60,7 +60,9 @@ export function failsForReview(report: RunReport): boolean {
 /** Whether a plan is red because its apply needs a host that was unavailable, or the last applied commit. */
 export function failsForPrerequisite(report: RunReport): boolean {
   const records = report.plan.clusters.flatMap(({ basis }) => basis?.record ?? []);
-  return editsInventory(report) && records.some(({ lacksPrerequisite, mayBeRepair }) => lacksPrerequisite && !mayBeRepair);
+  return (
+    editsInventory(report) && records.some(({ lacksPrerequisite, mayBeRepair }) => lacksPrerequisite && !mayBeRepair)
+  );
 }
 
 /** Any other pull request may be the repair of the workflow, which a manual run needs first. */

@@ -18,12 +18,11 @@ export function announce(scene: string): void {
 /** Shows the title of a check run and the first `paragraphs` of its summary, without their Markdown. */
 export function showCheckRun({ name, conclusion, title, summary }: CheckRun, paragraphs: number): void {
   const [uncollapsed] = summary.split('<details');
-  const lines = [title, ...uncollapsed.split('\n\n').filter(Boolean).slice(0, paragraphs)]
-    .flatMap((paragraph) => {
-      if (paragraph.startsWith('```')) return paragraph.split('\n').slice(1, -1);
-      const plain = paragraph.replace(/\[([^\]]*)\]\(\S*?\)/g, '$1').replace(/\*\*|`/g, '');
-      return plain.split('\n').flatMap((line) => wrap(line.trim(), COLUMNS - 4, '  '));
-    });
+  const lines = [title, ...uncollapsed.split('\n\n').filter(Boolean).slice(0, paragraphs)].flatMap((paragraph) => {
+    if (paragraph.startsWith('```')) return paragraph.split('\n').slice(1, -1);
+    const plain = paragraph.replace(/\[([^\]]*)\]\(\S*?\)/g, '$1').replace(/\*\*|`/g, '');
+    return plain.split('\n').flatMap((line) => wrap(line.trim(), COLUMNS - 4, '  '));
+  });
   const mark = conclusion === 'success' ? styleText('green', '✔') : styleText('red', '✖');
   console.log([`  ${mark} Check run "${name}"`, ...lines.map((line) => `  │ ${line}`)].join('\n'));
 }

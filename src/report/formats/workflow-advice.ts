@@ -11,6 +11,7 @@ import {
 } from '../../messages/workflow-form.js';
 import { appendCommands } from '../../operations/advice.js';
 import { canRunFromForm } from '../../operations/remedy.js';
+import { CODE_SPAN } from '../../text/code-spans.js';
 import { type Block, fold, type Item, type Line, textBlocks } from '../block.js';
 
 const HOW_TO_REVERT = 'To revert an edit, press "Revert" on its merged pull request, and merge that.';
@@ -31,8 +32,8 @@ export function withWorkflowAdvice(blocks: readonly Block[], { linksForm = false
 /** Links the first mention of the form in a line of Markdown. A code span may quote any text, so it is skipped. */
 export function linkForm(markdown: string): string {
   const formUrl = currentWorkflow()?.formUrl;
-  const pieces = markdown.matchAll(new RegExp(`(\`+).+?(?<!\`)\\1(?!\`)|${FORM_MENTION.source}`, 'g'));
-  const mention = [...pieces].find(([, fence]) => fence === undefined);
+  const pieces = markdown.matchAll(new RegExp(`${CODE_SPAN}|${FORM_MENTION.source}`, 'g'));
+  const mention = [...pieces].find(({ groups }) => groups?.fence === undefined);
   if (formUrl === undefined || mention === undefined) return markdown;
   const { index, 0: words } = mention;
   return `${markdown.slice(0, index)}[${words}](${formUrl})${markdown.slice(index + words.length)}`;

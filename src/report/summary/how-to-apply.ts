@@ -23,7 +23,8 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): readon
   if (plan.refusals.length > 0) return [`The other changes can be applied. ${duration}`];
   // A notice above says that this merge applies nothing.
   const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-  if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.record?.lacksPrerequisite) return [duration];
+  if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.record?.lacksPrerequisite)
+    return [duration];
 
   const added = listHostsToInstall(report, plan);
   if (added.length > 0) {

@@ -24,7 +24,7 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
     const [was, it] = hosts.length > 1 ? ['were', 'they are'] : ['was', 'it is'];
     return [
       `${formatList(hosts)} ${was} ${areUnreachable ? 'unreachable' : 'unusable'} at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
-      `${areUnreachable ? `Once ${it} back` : 'For the fix, and again after it'}, ${adviseStatus()}`,
+      `${areUnreachable ? `Once ${it} back` : 'A status shows the fix. After that fix'}, ${adviseStatus()}`,
     ];
   }
   const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);

@@ -57,8 +57,8 @@ try {
   const css = await readFile(join(ROOT, 'node_modules/github-markdown-css/github-markdown-light.css'), 'utf8');
   const page = join(directory, 'page.html');
   // The README shows the picture 520 pixels wide, so it is narrow and ends with the chart.
-  const [top] = run.summary.split('**Causes**');
-  const body = toHtml(`### ${run.name}\n\n${top}`);
+  const [top] = run.summary.split('**Notes**');
+  const body = toHtml(`✓ ${run.name}\n\n### ${run.title}\n\n${top}`);
   await writeFile(
     page,
     `<!doctype html><meta charset="utf-8"><style>${css}</style><body class="markdown-body" style="padding: 16px">${body}`,

@@ -18,6 +18,7 @@ import { endsOutage } from './etcd/restore-quorum.js';
 import { assumeBase } from './inputs/offline-assumptions.js';
 import type { PlanInput } from './inputs/plan-inputs.js';
 import { withFixesOfRefusedApply } from './next-apply/plan-next-apply.js';
+import { listPossibleRestarts } from './next-apply/possible-restarts.js';
 import { isConverged } from './next-steps.js';
 import { assumedJoinNotes } from './notes/join-urls.js';
 import { lostHostNotes, skippedServerNotes } from './notes/lost-hosts.js';
@@ -59,6 +60,11 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     forgottenHosts.length > 0 && !isNodeOperation(intent) && isConverged(end) && unguardedServers(end).length === 0;
   const adopts = !isOffline && runOf(state).kind === 'apply' && facts.isKnownUnadopted && !input.preview;
   const adoptionAwaits = adopts ? unguardedServers(end) : [];
+  const refusals = endsOutage(facts, steps, refused) ? [] : withFixesOfRefusedApply(end, refused);
+  // The operator has asked for something smaller than the apply that such a refusal advises.
+  const advisesApply =
+    (isNodeOperation(intent) || rejoinHost !== undefined) &&
+    refusals.some(({ remedy }) => remedy?.actions.some(({ kind }) => kind === 'apply'));
   return {
     cluster: withRunningVersions(withoutRolloutAdvice({ ...cluster, warnings }, rollout), facts),
     preview: input.preview && steps.length > 0,
@@ -68,7 +74,8 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...(forgets && { forgottenHosts }),
     base,
     ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),
-    refusals: endsOutage(facts, steps, refused) ? [] : withFixesOfRefusedApply(end, refused),
+    refusals,
+    mayRestart: advisesApply && !isOffline ? listPossibleRestarts(end) : [],
     // A condition that refuses the run needs no note as well.
     notes: notes.filter((note) => !refused.some((refusal) => isSameCondition(note, refusal))),
     // One preflight check needs only the inventory. The caller runs the others, for a plan that has observed the hosts.

@@ -56,7 +56,7 @@ export interface ClusterPlan {
   readonly drift?: DriftRating;
   /** Set only by `fleet-role drift`, if one circumstance explains or qualifies its findings, such as a slow API. */
   readonly situation?: Situation;
-  /** Set only by `fleet-role drift`: the nodes that an apply of the head may restart. */
+  /** For a drift check, or a refusal that advises an apply: the nodes that an apply of the head may restart. */
   readonly mayRestart?: readonly string[];
   /** The servers as a finished run has last observed them. Absent if another run may have changed them since. */
   readonly health?: ClusterHealth | undefined;

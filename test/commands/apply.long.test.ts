@@ -61,7 +61,7 @@ describe('a sleeping agent', () => {
     const moved = await fleet.commit('[server] n1 n2 n4 [agent] n3 n5');
     expect(await fleet.run(moved)).toMatchObject({
       result: 'applied',
-      notes: noteOf('unreachable', 'no change there'),
+      notes: noteOf('unreachable', 'The agent is skipped.'),
     });
     expect(await fleet.run(fleet.first)).toMatchObject({ steps: [], refusals: [{ code: 'rollback' }] });
     expect(await fleet.run(moved, { mode: 'drift' })).toMatchObject({

@@ -80,7 +80,7 @@ test('a move is drift from its commit until its apply', async () => {
   expect(await drift(session, 1)).toMatchObject(
     rated(
       'error',
-      /^\[not-applied] The move from n3 to n4 is committed, .* fleet-role apply Message codes are explained in \S+$/,
+      /^\[not-applied] The move from n3 to n4 is committed, .* fleet-role apply The next apply may restart n4 and n3\. Message codes are explained in \S+$/,
     ),
   );
   expect(confirmed).toHaveBeenCalledOnce();

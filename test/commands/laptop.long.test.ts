@@ -32,7 +32,11 @@ describe.each(['apply', 'upgrade'])('with the mode %s', SLOW, (mode) => {
     operator.happen(powerOff, 'mini4');
     for (const job of [await run(), await run()]) {
       expectGreen(job);
-      expect(textOf(job)).toContain(`It still has to be upgraded to k3s ${PATCH}: run the workflow (mode: ${mode})`);
+      expect(textOf(job)).toContain(
+        mode === 'apply'
+          ? `The first apply that reaches it restarts it with k3s ${PATCH}.`
+          : `It still has to be upgraded to k3s ${PATCH}: run the workflow (mode: upgrade)`,
+      );
       expect(textOf(job)).not.toMatch(/every (node|host) (runs|matches)/);
     }
     expect(running()).toEqual(WITHOUT_LAPTOP);

@@ -4,6 +4,7 @@ import { probeCluster } from '../../src/cluster/preflight.js';
 import { type Job, OnGitHub } from '../docs/on-github.js';
 import { exampleHosts, INVENTORY, MAC_INVENTORY } from '../docs/samples/samples.js';
 import { Session } from '../docs/session.js';
+import { plainTextOf } from '../helpers/check-text.js';
 import type { Hooks } from '../model/clients.js';
 import { crashLoop, powerOff, putBack, reconnect, repair } from '../model/events.js';
 import { withVersions } from '../model/maintenance.js';
@@ -53,7 +54,7 @@ async function fleet(layout = MACS, { version = OLD, setting = SETTING, servers 
 /** The old release cannot be put back, so the node stays down. */
 const NO_ROLLBACK: Hooks = { inject: (step) => (step.replacesFailed ? 'fail' : undefined) };
 const all = <T>(value: T): T[] => Array(5).fill(value);
-const summaryOf = ({ check }: Job) => check.summary.replaceAll('`', '');
+const summaryOf = ({ check }: Job) => plainTextOf(check);
 
 describe.each([
   ['Macs', MACS],
@@ -298,7 +299,7 @@ describe('an apply', { timeout: 120_000 }, () => {
     ] as const) {
       declare(from, to);
       session.commit();
-      expect(await run('apply')).toContain(`It still has to be upgraded to k3s ${to}: run "fleet-role apply"`);
+      expect(await run('apply')).toContain(`The first apply that reaches it restarts it with k3s ${to}.`);
     }
     expect(await run('apply')).toContain('No changes: every host except mini5');
     expect(running()).toEqual([NEWER, NEWER, NEWER, NEWER, OLD]);
@@ -452,7 +453,7 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
     const { session, installed, run } = await failedAt('node4');
     session.edit('-        node4:\n');
     session.commit();
-    expect(await run('apply', 1)).toContain('Applied: Remove node4');
+    expect(await run('apply', 1)).toMatch(/Partly done: this run .*deleted the Node of node4/);
     expect(await run('apply', 1)).toMatch(/not been verified on node4.*If the new release is at fault/);
     expect(installed().at(-1)).toBe(OLD);
   });

@@ -4,6 +4,7 @@ import type { Unreachable } from '../../src/state/observed/host.js';
 import type { Observation } from '../../src/state/observed/observation.js';
 import { OnGitHub } from '../docs/on-github.js';
 import { adopted, MACS, unadopted } from '../docs/samples/samples.js';
+import { markdownOf } from '../helpers/check-text.js';
 import { powerOff } from '../model/events.js';
 import type { State } from '../model/fleet.js';
 
@@ -29,7 +30,9 @@ test('a missing route is one problem, which reads the same in every kind of run'
   for (const mode of ['status', 'dry-run', 'apply', 'drift', 'restart']) {
     const { check } = await on.manual({ mode });
     expect(check.conclusion, mode).toBe('failure');
-    expect(flat(check.summary), mode).toMatch(/The runner cannot reach any host, .* is unknown\. .* runner's route/);
+    expect(flat(markdownOf(check)), mode).toMatch(
+      /The runner cannot reach any host, .* is unknown\. .* runner's route/,
+    );
     expect(check.summary.match(/\*\*unreachable\*\*/g), mode).toHaveLength(1);
     expect(check.title + check.summary, mode).not.toMatch(/unhealthy|Wake or reconnect|Server fitness/);
   }
@@ -50,7 +53,7 @@ test('the problem names the secret or the variable that is at fault', async () =
   on.session.commit();
   on.session.state = allOff(on.session.state);
   const status = async (failureOf: (name: string) => Unreachable, options = {}): Promise<string> =>
-    flat((await on.manual({ mode: 'status' }, { ...failing(failureOf), ...options })).check.summary);
+    flat(markdownOf((await on.manual({ mode: 'status' }, { ...failing(failureOf), ...options })).check));
   const noKey = { inputs: { 'ssh-private-key': '' } };
 
   expect(await status(() => REJECTED, noKey)).toMatch(/ssh-private-key is empty.* secret FLEET_SSH_KEY,/);

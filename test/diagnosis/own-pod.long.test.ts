@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { OnGitHub } from '../docs/on-github.js';
 import { adopted, MACS } from '../docs/samples/samples.js';
+import { plainTextOf } from '../helpers/check-text.js';
 
 test('a job in a pod of the cluster is warned, and its advice moves it out', { timeout: 120_000 }, async () => {
   const on = await OnGitHub.of(await adopted(MACS));
@@ -21,7 +22,7 @@ test('a job in a pod of the cluster is warned, and its advice moves it out', { t
   let text = '';
   for (const [form, conclusion] of runs) {
     const { check } = await on.manual(form, { podOn: 'mini2' });
-    text = check.summary.replaceAll('`', '');
+    text = plainTextOf(check);
     expect(check.conclusion).toBe(conclusion);
     expect(text.match(/runs in a pod .*on mini2/g)).toHaveLength(1);
     expect(text).toMatch(advice);

@@ -145,7 +145,7 @@ stage('a pull request gets a check run, and its merge moves a server from Docker
   expectResult(planned, 'planned');
   const checkRun = newUser.origin.github.checkRuns.at(-1);
   expect(checkRun).toMatchObject({ name: 'fleet-role plan', headSha: pullRequest.headSha, conclusion: 'success' });
-  expect.soft(unwrapped(checkRun?.summary ?? '')).toMatch(/Promote `mini-4`.*demote `mini-1`/);
+  expect.soft(checkRun?.title).toMatch(/Promote mini-4.*demote mini-1/);
   expect.soft(checkRun?.summary).not.toContain('rollout: true');
   const before = await nodeInstances();
   move = await merge(pullRequest);

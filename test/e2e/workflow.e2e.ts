@@ -158,7 +158,7 @@ test('a dispatch of purge-keys logs in only if confirm names the cluster', async
   await purge('k3s_cluster');
   expect(await sshd.commands('127.0.0.2')).not.toEqual([]);
   expect(fleet.github.checkRuns).toMatchObject([
-    { summary: expect.stringContaining('"another"') },
+    { title: expect.stringContaining('"another"') },
     { name: 'fleet-role purge-keys inventory.yml', summary: expect.stringContaining('unhealthy-cluster') },
   ]);
 });

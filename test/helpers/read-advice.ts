@@ -2,10 +2,11 @@
 
 import { isMap, parse, parseDocument, visit, type YAMLMap } from 'yaml';
 import type { Form } from '../init/workflow/workflow-inputs.js';
+import { withoutFormLinks } from './check-text.js';
 
 /** The fields of the first manual run that the text advises. */
 export function readForm(text: string): Form {
-  const advice = /(?:`[^`]+` in the workflow's form|he workflow) \([^)]+\)/.exec(text)?.[0];
+  const advice = /(?:`[^`]+` in the workflow's form|he workflow) \([^)]+\)/.exec(withoutFormLinks(text))?.[0];
   if (advice === undefined) throw new Error(`No manual run is advised in: ${text}`);
   const fields = [...advice.matchAll(/`([\w-]+): ([^`]+)`/g)];
   return Object.fromEntries(fields.map(([, name, value]) => [name, value === 'true' || value]));

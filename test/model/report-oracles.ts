@@ -23,7 +23,7 @@ export function checkWording(text: string): void {
   if (contradiction !== null) throw new Violation('false report', contradiction);
 }
 
-/** Throws if the apply that follows a status or a drift check restarts a working node of which that report did not warn. */
+/** Throws if an apply restarts a working node of which the report before it did not warn. */
 export function checkRestartsNamed(advice: string, effects: readonly Effect[], { servers, agents }: Inventory): void {
   const warnings = advice.split(/\n|(?<=\.) (?=[A-Z])/).filter((each) => /may restart|drained|restarts on/.test(each));
   // "Both nodes are drained" refers to the line before it, and a skipped agent's warning names it only once.

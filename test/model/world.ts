@@ -103,7 +103,7 @@ export class World {
   readonly #backups = new Backups();
   /** The unlisted Nodes that a run has named. While a host is away, a later run may take them for its own. */
   #namedNodes: readonly string[] = [];
-  /** What the latest status or drift check has said, and about which fleet. */
+  /** What the latest report that may advise an apply has said, and about which fleet. */
   #advice: { readonly text: string; readonly state: State; readonly head: string } | undefined;
   #now = 1_800_000_000_000;
 
@@ -310,14 +310,17 @@ export class World {
     const shown = { mode, observed: true };
     const failed = failures.map((each) => ({ step: null, host: stepOf(each)?.host, cause: each.reason, fix: null }));
     const ending = { failures: failed, cancelled: signal.aborted };
-    judge(checkWording, wordsOf(reportOf(planOf({ ...shown, clusters: [plan] }), ending)));
+    const text = wordsOf(reportOf(planOf({ ...shown, clusters: [plan] }), ending));
+    judge(checkWording, text);
     if (dryRun !== null)
       judge(checkWording, wordsOf(reportOf(planOf({ ...shown, clusters: [dryRun] }), { dryRun: true })));
     const followsAdvice = this.#advice?.state === start && this.#advice.head === this.history.head;
     // The advice to roll out names its nodes itself.
     if (followsAdvice && mode === 'apply' && isComparable && !command.rollout)
       judge(checkRestartsNamed, this.#advice.text, trace, this.inventory);
-    this.#advice = undefined;
+    const advisesApply = plan.refusals.some(({ remedy }) => remedy?.actions[0]?.kind === 'apply');
+    const isAdvice = advisesApply && !['apply', 'recover'].includes(mode) && failures.length === 0 && isComparable;
+    this.#advice = isAdvice ? { text, state: this.state, head: this.history.head } : undefined;
     if (dryRun !== null) judge(checkAnnounced, dryRun, firstPass);
     if (exitCode === 0 && upgrades && !options.beforeStep)
       this.#requireNone(

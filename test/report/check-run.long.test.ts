@@ -29,8 +29,8 @@ async function check(before: string, after: string, isEnabled = true) {
 }
 
 test('a plan leads with its purpose, counts only what changes, and says where the roles come from', async () => {
-  const { summary } = await check('a b c | d', 'a b d | c');
-  expect(summary).toMatch(/^\*\*Promote d to server and demote c to agent\.\*\*\n\n- Both nodes/);
+  const { title, summary } = await check('a b c | d', 'a b d | c');
+  expect(`${title}\n${summary}`).toMatch(/^Promote d to server and demote c to agent\.\n- Both nodes/);
   expect(summary).toContain('@@ 2 role changes @@');
   expect(summary).toContain('Found 3 servers in the group server, and 1 agent in the group agent.');
   expect((await check('a | b', 'a |')).summary).toContain('Found 1 server in the group server, and no agents.');
@@ -107,13 +107,15 @@ test('an unreachable agent in a successful run is a warning, and is not said to 
 
 test('newer guards are not drift, and stopping an idle service interrupts nothing', () => {
   const facts = new Facts(clusterStateOf(fleetOf(['SS', 'AA']), desiredOf(['SS', 'AA']), INTENT, []));
-  const summaryWith = (step: Parameters<typeof stepOf>[2]) =>
+  const checkWith = (step: Parameters<typeof stepOf>[2]) =>
     checkRunOutput(
       reportOf(planOf({ clusters: [clusterPlanOf(buildPlanOutline(facts, [], [stepOf(1, 'n2', step)]))] })),
       null,
-    ).summary;
-  expect(summaryWith({ action: 'install-guards' })).toMatch(/^\*\*Update the start-up guards on n2/);
-  expect(summaryWith({ action: 'stop-service', role: 'server', isIdle: true })).toContain('no jobs are interrupted');
+    );
+  expect(checkWith({ action: 'install-guards' }).title).toMatch(/^Update the start-up guards on n2/);
+  expect(checkWith({ action: 'stop-service', role: 'server', isIdle: true }).summary).toContain(
+    'no jobs are interrupted',
+  );
 });
 
 test('a first plan shows what was found and the next step, unless fleet-role is enabled', async () => {

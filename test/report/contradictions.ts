@@ -5,7 +5,7 @@ const SAME_RELEASE = new RegExp(
 );
 /** An empty list is formatted as nothing, or as "none". A preposition can also end a sentence, as in "to go back to." */
 const EMPTY_LIST =
-  /\b(?:on|of|for|to|from|and|Upgrade|restart|changed?) (?:[.,:](?: |$)| |(?<!:\d+ to )none\b(?! of))|^ *none (?:is|are|was|were|does|do) /m;
+  /\b(?:on|of|for|to|from|and|Upgrade|restart|changed?) (?:[.,:](?: |$)| |(?<!join URL.*)none\b(?! of))|^ *none (?:is|are|was|were|does|do) /m;
 
 /** What is wrong with the plain text of a report, whatever the run has done. Null if nothing is. */
 export function findContradiction(text: string): string | null {

@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../src/operations/step.js';
 import { Operator } from '../docs/samples/operator.js';
+import { markdownOf } from '../helpers/check-text.js';
 import { crashLoop, loseDatastore, onSqlite } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';
 import { withVersions } from '../model/maintenance.js';
@@ -165,9 +166,9 @@ describe.each(SCENARIOS)('$name', { timeout: 180_000 }, (scenario) => {
     const [mode, host] = (await scenario.prepare(operator)).split(' ');
     const { check, log } = await operator.github.manual(host ? { mode, host } : { mode }, failAt(scenario));
     const retry = `To retry, fix that and run the workflow (mode: ${mode}${host ? `, host: ${host}` : ''}).`;
-    const [text = '', list = ''] = check.summary.split('\n\n');
+    const [text = '', list = ''] = markdownOf(check).split('\n\n');
     expect(check.title).toBe(scenario.lines[0]);
-    expect(text.split('  \n')).toHaveLength(3);
+    expect(text.split('\n')).toHaveLength(3);
     expectShape(scenario, `${text}\n${list}`, retry);
     expect(check.summary).not.toMatch(/maintenance-pending|k3s-log/);
     const ending = log.slice(log.lastIndexOf(check.title, log.lastIndexOf('::error::')));

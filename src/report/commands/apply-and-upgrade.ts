@@ -21,6 +21,7 @@ import {
 } from '../summary/impact.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
+import { listChangedHosts } from '../summary/steps-despite-refusals.js';
 import { countDoneSteps, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 import { summarizeApply, summarizePlanned } from './apply.js';
@@ -35,7 +36,7 @@ export function summarizeApplyAndUpgrade(
 ): Summary {
   const { apply, upgrade } = parts;
   if (upgrade.refusals.length > 0 && !isUnfinished(report)) {
-    const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)];
+    const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, plan, apply)];
     return { body };
   }
   if (executesSteps(report) || isUnfinished(report)) return summarizeApply(report, plan, findings);
@@ -53,9 +54,9 @@ function describeRefused(upgrade: ClusterPlan): string {
     : `The upgrade cannot finish: ${describePurpose(upgrade)}`;
 }
 
-function describeOtherChanges(report: RunReport, apply: ClusterPlan): readonly string[] {
-  // After a run, the line "Partly done" has these changes.
-  if (apply.steps.length === 0 || executesSteps(report)) return [];
+function describeOtherChanges(report: RunReport, plan: ClusterPlan, apply: ClusterPlan): readonly string[] {
+  // The line on the changes despite a refusal has them, except in a draft.
+  if (apply.steps.length === 0 || executesSteps(report) || listChangedHosts(report, plan).length > 0) return [];
   return [`The apply still makes its other changes: ${describePurpose(apply)}`];
 }
 

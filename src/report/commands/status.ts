@@ -11,7 +11,7 @@ import { count } from '../../text/sentences.js';
 import { formatAge } from '../../text/time.js';
 import { type Block, type Item, listBlocks, textBlocks } from '../block.js';
 import type { RunReport } from '../run-report.js';
-import { describeNextRestarts } from '../summary/impact.js';
+import { describeNextRestarts } from '../summary/next-restarts.js';
 
 const HOST_COLUMNS = ['HOST', 'DECLARED', 'RUNNING', 'READY', 'ETCD', 'VERSION', 'GUARDS'];
 
@@ -85,7 +85,7 @@ function buildSection(cluster: ClusterStatus, withSymptoms: boolean, mayRestart:
   return [
     ...textBlocks([describeCluster(cluster)]),
     ...listBlocks('Errors', errors.map(toItem)),
-    ...textBlocks([...(isUnobserved(cluster) ? [] : describeNextRestarts(mayRestart)), ...describeLastResort(cluster)]),
+    ...textBlocks([...describeNextRestarts(mayRestart), ...describeLastResort(cluster)]),
     ...listBlocks('Symptoms', symptoms.map(toItem)),
     ...readingBlocks(cluster),
     ...listBlocks('Agents as servers', listCandidateItems(candidates)),

@@ -19,11 +19,6 @@ export function describeDisruption(plan: ClusterPlan, isObserved = true): string
   return [...possible, describeKnownDisruption(plan, possible.length > 0 ? 'Nothing else' : 'Nothing')].join(' ');
 }
 
-/** For a status or a drift check, whose advice may be an apply. The list is never shortened. */
-export function describeNextRestarts(hosts: readonly string[]): readonly string[] {
-  return hosts.length === 0 ? [] : [`The next apply may restart ${formatList(hosts, hosts.length)}.`];
-}
-
 /** The sentences on the nodes that the apply may restart, although an offline plan has no step for that. */
 export function describePossibleRestarts(plan: ClusterPlan): readonly string[] {
   // The plan cannot see whether the playbook has created a new host's container with active guards.
@@ -74,7 +69,7 @@ function describeNoDisruption(plan: ClusterPlan, nothing: string): string {
   }
   const starts = describeStarts(plan);
   // The apply that corrects a drift may go on to other work, which the end of the summary names.
-  if (plan.mayRestart?.length) return starts ?? 'The correction itself restarts no node.';
+  if (plan.drift && plan.mayRestart?.length) return starts ?? 'The correction itself restarts no node.';
   if (starts === null) return `${nothing} restarts, and no jobs are interrupted.`;
   return `${starts} Nothing else restarts, and no jobs are interrupted.`;
 }

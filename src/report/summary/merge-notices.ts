@@ -48,7 +48,7 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
   if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
     // An apply from a terminal leaves no check run, so a later plan would be refused again.
     const again = byFrontEnd({
-      action: 'Then run this check again.',
+      action: 'Then re-run this check.',
       cli: `Once a terminal has applied it, add ${optionValue('base-ref', skippedBase?.slice(0, 12) ?? 'HEAD')} to this command.`,
     });
     return [
@@ -57,7 +57,7 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
     ];
   }
   if (awaitsReview) {
-    const accept = failsForReview(report) ? ', and then this check again' : ' after the merge';
+    const accept = failsForReview(report) ? ', and re-run this check' : ' after the merge';
     return [
       `Merging does not apply a change that awaits review: ${retried.map(describePurpose).join(' ')}`,
       `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${quoteCommands(APPLY)}${accept}. Otherwise, revert that commit.`,

@@ -15,7 +15,7 @@ test('the issue follows the repairs, and only the last one closes it', async () 
   const { check } = await on.manual({ mode: 'drift' });
   expect(github.issues).toMatchObject([{ title: expect.stringContaining('mini2 is down') }]);
   expect(github.issues[0]?.body).toContain('The datastore of mini2 is missing');
-  expect(check.summary + github.issues[0]?.body).not.toMatch(/Refused|\): unknown|\(agent\)/);
+  expect(check.title + check.summary + github.issues[0]?.body).not.toMatch(/Refused|\): unknown|\(agent\)/);
 
   expect((await on.manual({ mode: 'rejoin', host: 'mini2' })).check.conclusion).toBe('success');
   expect(github.issues).toMatchObject([{ state: 'open', title: 'Correct the drift on mini5.' }]);

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Job, type JobOptions, OnGitHub } from '../../docs/on-github.js';
 import { adopted, MACS } from '../../docs/samples/samples.js';
+import { markdownOf } from '../../helpers/check-text.js';
 import { pushEvent } from '../../helpers/events.js';
 import { MERGE_METHODS } from '../../helpers/merges.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
@@ -27,7 +28,8 @@ const turns = fc.record({
 
 /** Such as `server mini4`, from the diff of roles and from the sentences above it. */
 function listShown({ check }: Job): string[] {
-  const [text] = check.summary.split('<details');
+  // A check that is red for lack of a host collapses its plan.
+  const [text] = markdownOf(check).replace(/^\|.*/gm, '').split('<summary>Background');
   const inDiff = [...text.matchAll(/^! (\w+) +\w+ → (\w+)/gm)].map(([, host, role]) => `${role} ${host}`);
   const inWords = [...text.matchAll(/(?:promote|demote) (.*?) to (server|agent)/gi)].flatMap(([, hosts, role]) =>
     hosts.match(/mini\d/g).map((host) => `${role} ${host}`),
@@ -119,7 +121,7 @@ class RoleSequence {
       expect(roles, story).toEqual(expect.arrayContaining(shown));
       // A host that slept through the last run has woken since its state record.
       if (last.check.conclusion !== 'success')
-        expect(last.check.title, story).toMatch(/is refused while .* unavailable/);
+        expect(last.check.title, story).toMatch(/was unreachable at .* would be refused/);
     }
   }
 

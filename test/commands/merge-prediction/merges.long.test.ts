@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Job, OnGitHub } from '../../docs/on-github.js';
 import { adopted, MACS, unadopted } from '../../docs/samples/samples.js';
+import { markdownOf } from '../../helpers/check-text.js';
 import { type ActionEvent, mergeGroupEvent, plainEvent, pullRequestEvent } from '../../helpers/events.js';
 import { MERGE_METHODS } from '../../helpers/merges.js';
 import { crashLoop, powerOff, reconnect } from '../../model/events.js';
@@ -188,7 +189,7 @@ describe('after the apply of a reviewed move was refused', () => {
     const { check } = await on.propose('update', updateWorkflow(on));
     expect(check.title).toMatch(/^Merging retries an unapplied change: (?=.*demote mini3)(?=.*promote mini4)/i);
     expect(check.summary).toContain(failed);
-    expect(check.summary).not.toContain('Nothing to do');
+    expect(markdownOf(check)).not.toContain('Nothing to do');
     await on.merge('update', 'squash');
     expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
     expect(await titleOf('again', updateWorkflow(on))).toMatch(/^Nothing to do/);
@@ -264,7 +265,9 @@ describe('after the apply of a reviewed move was refused', () => {
     addCommits();
     expect((await on.propose('early', updateWorkflow(on))).check.title).toMatch(/^Merging retries/);
     on.github.fail('GET', 403, 'Forbidden');
-    expect((await on.pullRequest('early')).check.summary).toContain('did not say whether that commit has been applied');
+    expect((await on.pullRequest('early')).check.summary).toContain(
+      'did not say whether the base commit has been applied',
+    );
 
     await on.session.run('apply');
     expect((await on.nightly()).check.conclusion).toBe('success');
@@ -396,7 +399,7 @@ test('a check says so if its merge starts no apply, and shows the plan all the s
   );
   expect(stacked.check).toMatchObject({ conclusion: 'success', title: 'Merging into lower changes no host.' });
   expect(roleDiff(stacked)).toEqual(['! mini2  server → agent', '! mini5  agent → server']);
-  expect(stacked.check.summary).not.toMatch(/merge to apply|unapplied/i);
+  expect(markdownOf(stacked.check)).not.toMatch(/merge to apply|unapplied/i);
 
   const useWorkflow = (events: string) => {
     const text = `{on: ${events}, jobs: {all: {steps: [{uses: octo/fleet-role@v1}]}}}`;
@@ -406,7 +409,7 @@ test('a check says so if its merge starts no apply, and shows the plan all the s
     on.session.commit();
   };
   useWorkflow('{push: {paths: [hosts.yml]}}');
-  expect((await on.pullRequest('lower')).check.summary).toContain(
+  expect(markdownOf((await on.pullRequest('lower')).check)).toContain(
     'Merge, and run the workflow (`mode: apply`). The merge alone',
   );
   useWorkflow('merge_group');
@@ -423,6 +426,6 @@ test.each([
   const init = `init --no-workflow --no-observe --server-groups ${first} --agent-groups ${second}`;
   const { check } = await on.propose('adopt', () => on.session.run(init));
   expect(check.title).toMatch(/^Start managing/);
-  expect(check.summary).not.toMatch(/base-unreadable|Add node4/i);
+  expect(markdownOf(check)).not.toMatch(/base-unreadable|Add node4/i);
   expect((await on.merge('adopt')).check.conclusion).toBe('success');
 });

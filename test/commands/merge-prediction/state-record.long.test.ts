@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { minis } from '../../docs/samples/operator.js';
+import { plainTextOf } from '../../helpers/check-text.js';
 import { pushEvent } from '../../helpers/events.js';
 import { loseDatastore, onSqlite, powerOff, reconnect, startEngine, stopEngine } from '../../model/events.js';
 import {
@@ -92,7 +93,7 @@ describe('after a bump has stalled', SLOW, () => {
     const red = await on.propose('second', declare(NEXT_MINOR));
     expect([isGreen(red), textOf(red)]).toEqual([
       false,
-      expect.stringContaining('(mode: status), and then this check again'),
+      expect.stringContaining('(mode: status), and re-run this check'),
     ]);
     await on.manual({ mode: 'status' });
     expect([isGreen(await on.pullRequest('second')), isGreen(await on.merge('second'))]).toEqual([true, true]);
@@ -246,7 +247,7 @@ describe('a laptop that sleeps', SLOW, () => {
     const { on, session, operator, propose, enable, unrelated } = await upgradingOwner();
     operator.happen(powerOff, 'mini5');
     await on.nightly();
-    const title = 'The apply of this merge is refused while mini5 is unavailable.';
+    const title = expect.stringMatching(/^mini5 was unreachable at .* UTC, so this merge would be refused\.$/);
     expect((await propose(unrelated)).check.title).toMatch(/^Nothing to do/);
     // If the host is dead, a manual run turns fleet-role off without it, and needs this commit.
     expect((await propose(enable(false))).check).toMatchObject({ conclusion: 'success', title });
@@ -444,7 +445,7 @@ describe('a stop for review', SLOW, () => {
     const red = await on.propose('other', unrelated);
     expect([isGreen(red), textOf(red)]).toEqual([
       false,
-      expect.stringMatching(/awaits review.*mode: apply\), and then this check again/s),
+      expect.stringMatching(/awaits review.*mode: apply\), and re-run this check/s),
     ]);
     await on.manual({ mode: 'apply' });
     expect([isGreen(await on.pullRequest('other')), isGreen(await on.merge('other'))]).toEqual([true, true]);
@@ -470,7 +471,7 @@ describe('without a record', SLOW, () => {
     lose(owner);
     const { plan, apply } = await owner.merge(owner.unrelated);
     expect([listAnnounced(plan), apply.restarted]).toEqual([ALL, ALL]);
-    expect(textOf(plan)).toMatch(/^No role changes\..*No state record was found/s);
+    expect(plainTextOf(plan.check)).toMatch(/^No role changes\..*No state record was found/s);
   });
 
   test('the refused move of a direct push is not retried', async () => {

@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Job, JobOptions } from '../../docs/on-github.js';
+import { plainTextOf } from '../../helpers/check-text.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { powerOff, reconnect, stopEngine } from '../../model/events.js';
+import { hasKubelet } from '../../model/fleet.js';
+import { findContradiction } from '../../report/contradictions.js';
 import {
   failing,
   isGreen,
@@ -16,7 +19,8 @@ import {
 } from '../upgrading-owner.js';
 
 // Random sequences of version bumps that stall or crash, among nightly checks, manual runs and other edits. A merge
-// restarts only the nodes that its check has named, and the merge of a green check is not refused.
+// restarts only the nodes that its check has named, and the merge of a green check is not refused. An apply restarts
+// only the nodes that the nightly check or the status before it has named. No check contradicts itself.
 //
 // FLEET_ROLE_RUNS=N plays the seeds 1 to N, and `-t 'seed 7$'` selects one of them.
 
@@ -115,17 +119,29 @@ class UpgradeSequence {
       this.#away = this.#away === undefined ? host : undefined;
       this.#isStale = true;
     } else if (turn.action === 'nightly') {
-      await this.#run(turn, () => on.nightly());
+      await this.#observe(turn, () => on.nightly());
     } else if (turn.action === 'manual') {
       const form = MANUAL_RUNS[turn.pick % MANUAL_RUNS.length];
       this.#history.push(`  ${JSON.stringify(form)}`);
-      await this.#run(turn, (options) => on.manual(form, options));
+      if (form.mode === 'status') await this.#observe(turn, () => on.manual(form));
+      else await this.#run(turn, (options) => on.manual(form, options));
     } else if (turn.action === 'push') {
       await this.#edit(turn);
       await this.#run(turn, (options) => this.#owner.push(() => {}, options));
     } else {
       await this.#merge(turn);
     }
+  }
+
+  /** Every other time, the owner answers the report with an apply. */
+  async #observe(turn, start: () => Promise<Job>): Promise<void> {
+    const { on, session } = this.#owner;
+    const advice = await this.#run(turn, start);
+    if (turn.pick % 2 === 1) return;
+    const working = Object.keys(session.state.machines).filter((name) => hasKubelet(session.state, name));
+    const apply = await this.#run({ ...turn, fault: 'none' }, (options) => on.manual({ mode: 'apply' }, options));
+    const unnamed = apply.restarted.filter((name) => working.includes(name) && !listAnnounced(advice).includes(name));
+    expect(unnamed, `${this.#history.join('\n')}\n\n${textOf(advice)}\n${textOf(apply)}`).toEqual([]);
   }
 
   async #edit({ edit, pick }): Promise<void> {
@@ -155,13 +171,14 @@ class UpgradeSequence {
     const branch = `turn-${this.#history.length}`;
     const plan = await on.propose(branch, () => this.#edit(turn));
     this.#history.push(`  check of ${this.#declared.at(-1)}: ${plan.check.conclusion} ${plan.check.title}`);
+    this.#checkWording(plan);
     if (turn.action === 'no job') return void on.mergeWithoutJob(branch, 'squash');
     const wasStale = this.#isStale;
     const apply = await this.#run(turn, (options) => on.merge(branch, 'squash', options));
     const story = `${this.#history.join('\n')}\n\n${textOf(plan)}\n${textOf(apply)}`;
     const announced = listAnnounced(plan);
     // A refused plan has no steps to show.
-    if (!/Refused/.test(textOf(plan)) || !wasStale) {
+    if (!/Refused|so this merge would be refused/.test(textOf(plan)) || !wasStale) {
       expect(
         apply.restarted.filter((name) => !announced.includes(name)),
         story,
@@ -170,7 +187,9 @@ class UpgradeSequence {
     if (/Nothing to do|Nothing restarts/i.test(textOf(plan))) expect(apply.restarted, story).toEqual([]);
     if (wasStale) return;
     // These checks are green because their edit may be needed, and they say that the merge is not enough.
-    const mayBeRepair = /the repair may need its edit|is refused while|^Already on the base/.test(textOf(plan));
+    const mayBeRepair = /the repair may need its edit|this merge would be refused|^Already on the base/.test(
+      textOf(plan),
+    );
     // A preflight check refuses a missing image, which no record can foresee.
     if (isGreen(plan) && !mayBeRepair && turn.fault !== 'no image') expect(apply.result, story).not.toBe('refused');
     // Calling every merge refused would satisfy the rule too.
@@ -180,9 +199,18 @@ class UpgradeSequence {
   async #run(turn, start: (options: JobOptions) => Promise<Job>) {
     const job = await this.#owner.watch(start, this.#inject(turn));
     this.#history.push(`  run: ${job.result} [${job.restarted}] ${job.check?.title}`);
+    if (job.check !== undefined) this.#checkWording(job);
     if (job.check?.history.at(-1).output.text?.includes('"cluster"')) this.#isStale = false;
     else if (turn.fault === 'cancelled' || job.restarted.length > 0) this.#isStale = true;
     return job;
+  }
+
+  #checkWording({ check }: Job): void {
+    const story = `${this.#history.join('\n')}\n\n${plainTextOf(check)}`;
+    const withoutTables = plainTextOf(check).replace(/^\|.*/gm, '');
+    expect(findContradiction(withoutTables), story).toBeNull();
+    const [, firstLine] = plainTextOf(check).replaceAll('**', '').split('\n');
+    expect(firstLine, story).not.toContain(check.title);
   }
 
   #inject({ fault, pick }): JobOptions {

@@ -27,7 +27,7 @@ test('if GitHub only plans, move and the check run say to merge, pull and apply'
 
   const upgrade = await github.propose('upgrade', () => operator.replace('inventory.yml', 'v1.33.5', 'v1.33.6'));
   expect(upgrade.check.summary).toContain('fleet-role upgrade');
-  expect(check.summary + upgrade.check.summary).not.toMatch(/Run workflow|Merge to apply/);
+  expect(check.summary + upgrade.check.summary).not.toMatch(/the workflow\]|Merge to apply/);
 });
 
 test('a set-up that replaces a dead server passes a dry run on its branch, and is applied by its merge', async () => {

@@ -21,7 +21,10 @@ export function omitTitle(blocks: readonly Block[], title: string): readonly Blo
 function omitFromLine(line: Line, title: string): Line {
   const text = typeof line === 'string' ? line : prefixLabel(line, line.text);
   const sentences = splitSentences(text);
-  const first = sentences.findIndex((each) => !title.includes(sentence(each)));
+  // A title may put a label before a sentence, such as the name of the cluster.
+  const isInTitle = (each: string): boolean =>
+    ['. ', ': '].some((mark) => `. ${title}`.includes(mark + sentence(each)));
+  const first = sentences.findIndex((each) => !isInTitle(each));
   if (first === 0) return line;
   const rest = first < 0 ? '' : sentences.slice(first).join(' ');
   if (typeof line === 'string') return rest;

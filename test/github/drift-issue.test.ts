@@ -97,6 +97,8 @@ describe('the drift issue', () => {
         `night ${night}`,
       ).toEqual([comments]);
     }
+    // The issue's title changes with each report, so a comment has the one of its own night.
+    expect(issues()[0].comments.at(-1)).toContain(`**${drift.title}**\n\nNight 9`);
   });
 
   test.each([

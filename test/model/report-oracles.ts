@@ -29,8 +29,8 @@ export function checkRestartsNamed(advice: string, effects: readonly Effect[], {
   // "Both nodes are drained" refers to the line before it, and a skipped agent's warning names it only once.
   const named = [...warnings, ...(advice.match(/.*\nBoth nodes are drained|.*that reaches it restarts it/g) ?? [])];
   const hosts = named.join(' ').split(/[\s,.:]+/);
-  const hidden = effects.find(({ step, machine, before }) => {
-    const { server, agent } = machineOf(before, machine);
+  const hidden = effects.find(({ step, machine }) => {
+    const { server, agent } = machineOf(effects[0].before, machine);
     const stops = ['stop-service', 'restart-service'].includes(step.action) && 'role' in step;
     const isWorking = stops && isActive(step.role === 'server' ? server : agent);
     return isWorking && [...servers, ...agents].includes(step.host) && !hosts.includes(step.host);

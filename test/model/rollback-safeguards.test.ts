@@ -46,6 +46,14 @@ describe.each([
     expect(fleet.summary).toEqual({ restarted: ['n2', 'n2'], upgraded: [], cordoned: [], pending: null });
   });
 
+  test('the release that a rollback puts back is no goal of the upgrade', async () => {
+    const { merge, breakRelease } = upgradingWorld(systemd);
+    breakRelease(PATCH);
+    const { plan } = await merge(PATCH);
+    expect(plan.failedUpgrade.restored).toBe(OLD);
+    expect(plan.purpose).toMatchObject([{ kind: 'upgrade', versions: [PATCH] }]);
+  });
+
   test('a voter that quorum needs is not restarted for its rollback', async () => {
     const fleet = new MaintainedFleet(undefined, systemd);
     const { result, notes } = await fleet.run('upgrade', kubeletFails('n3'));

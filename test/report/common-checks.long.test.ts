@@ -79,6 +79,17 @@ describe('a report that advises an apply names the nodes that it restarts', SLOW
     expect([restarted, listAnnounced(night)]).toEqual([['mini4'], ['mini4']]);
   });
 
+  test('after a restart was refused for a move that has not been applied', async () => {
+    const { on, session, declare, watch } = await upgradingOwner();
+    await session.run('move mini3 mini4');
+    declare(PATCH)();
+    session.commit();
+    const refused = await on.manual({ mode: 'restart', host: 'mini1' });
+    expect(textOf(refused)).toContain('(mode: apply)');
+    const { restarted } = await watch((options) => on.manual({ mode: 'apply' }, options));
+    expect([restarted, listAnnounced(refused)]).toEqual([minis(1, 2, 3, 4, 5), restarted]);
+  });
+
   test('but none for a release that has failed, which no apply installs', async () => {
     const { on, push, declare, breakRelease } = await upgradingOwner();
     breakRelease(PATCH);
@@ -101,3 +112,15 @@ test('after a job was cancelled as a restart began, no check contradicts itself'
   expect([isGreen(rerun), rerun.check.title]).toEqual([false, expect.stringMatching(/^Partly done.*Refused/)]);
   expect([rerun, revert].map(({ check }) => findContradiction(plainTextOf(check)))).toEqual([null, null]);
 });
+
+test(
+  'the title of a refused plan begins with the refusal, and then says what the merge still changes',
+  SLOW,
+  async () => {
+    const { session, push, propose, declare, breakRelease } = await upgradingOwner();
+    breakRelease(PATCH);
+    await push(declare(PATCH));
+    const { check } = await propose(() => session.run('move mini3 mini4'));
+    expect(check.title).toMatch(/^Refused: .* Would still change mini4/);
+  },
+);

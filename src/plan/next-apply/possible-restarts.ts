@@ -8,7 +8,7 @@ import { isUpgradeSettingInEffect } from '../../fleet/diff/version-edits.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { continuesOnApply, findFailedNode, isHalted, runsOlderVersion } from '../../state/upgrade/progress.js';
+import { continuesOnApply, findFailedNode, isAmong, isHalted, runsOlderVersion } from '../../state/upgrade/progress.js';
 import { namesOf } from '../../text/lists.js';
 import { computeImpact } from '../outline/impact.js';
 import { planSteps } from '../simulate-run.js';
@@ -27,17 +27,19 @@ export function listPossibleRestarts(current: ClusterState): readonly string[] {
   // An apply that restores the API only then learns what else is outstanding.
   if (!facts.members.isApiUp) return steps.length > 0 ? namesOf(cluster.hosts) : [];
 
-  const { restarted } = computeImpact(facts, steps);
-  const changesRole = (host: HostFacts): boolean => host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
-  const staying = facts.hosts.filter(({ entry }) => !entry.leaving);
-  return namesOf(
-    staying.filter((host) => restarted.includes(host.name) || changesRole(host) || mayBeUpgraded(facts, host)),
-  );
+  const { restarted, stopped } = computeImpact(facts, steps);
+  const mayRestart = (host: HostFacts): boolean => {
+    const runsOtherRole = host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
+    if (runsOtherRole || restarted.includes(host.name) || stopped.includes(host.name)) return true;
+    return isUpgradeSettingInEffect(cluster) && mayBeUpgraded(facts, host, steps.length > 0);
+  };
+  return namesOf(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
 }
 
-function mayBeUpgraded(facts: Facts, host: HostFacts): boolean {
-  if (!isUpgradeSettingInEffect(facts.state.desired.cluster)) return false;
-  if (isHalted(facts, host.declaredVersion) && !continuesOnApply(facts)) return false;
+/** An upgrade that has stopped at a node goes on once the steps of the apply have repaired that node. */
+function mayBeUpgraded(facts: Facts, host: HostFacts, hasSteps: boolean): boolean {
+  if (isAmong(host.declaredVersion, facts.members.record?.haltedUpgrade)) return false;
+  if (isHalted(facts, host.declaredVersion) && !hasSteps && !continuesOnApply(facts)) return false;
   // A host shows its release only once it has joined.
   return runsOlderVersion(host) || host === findFailedNode(facts) || (host.node === null && host.isProvisioned);
 }

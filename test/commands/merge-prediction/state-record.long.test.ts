@@ -271,7 +271,13 @@ test.each([
   // While a server is blocked, any move may be a part of its replacement.
   expect(isGreen(await propose(() => session.run('move mini3 mini5')))).toBe(host === 'mini2');
   const { plan, apply } = await merge(declare(PATCH));
-  expect([isGreen(plan), plan.check.title, apply.result]).toEqual([false, expect.stringContaining(host), 'refused']);
+  expect([isGreen(plan), plan.check.title, apply.result]).toEqual([
+    false,
+    expect.stringContaining(`${host} was unusable`),
+    'refused',
+  ]);
+  expect(textOf(plan)).toContain('A status shows the fix.');
+  expect(textOf(await on.manual({ mode: 'status' }))).toMatch(/colima start|mode: rejoin|Docker/);
 });
 
 describe('after a terminal has applied a commit of another branch', SLOW, () => {

@@ -132,11 +132,13 @@ test('the summary is that of the cluster that failed, and counts the changes to 
     steps: [stepOf(1, 's4', { action: 'start-service', role: 'server', state: 'done' })],
   });
   const failure = { ...failureOf(WAIT), cluster: clusterOf().name };
-  const { summary } = checkRunOutput(
+  const { title, summary } = checkRunOutput(
     failedRun({ purpose: [{ kind: 'demote', hosts: ['n2'] }] }, [failure], [staging]),
     null,
   );
-  expect(summary).toMatch(/^The demotion failed on n2.*also changed s4.*Applied: Promote s4.*Unfinished: Demote n2/s);
+  expect(title + summary).toMatch(
+    /^The demotion failed on n2.*also changed s4.*Finished: Promote s4.*Unfinished: Demote n2/s,
+  );
 });
 
 test('a line of the log is escaped', () => {

@@ -476,10 +476,10 @@ class Checkout {
 /* harmony export */   T: () => (/* binding */ phaseView)
 /* harmony export */ });
 /* unused harmony export formatLiveText */
-/* harmony import */ var ora__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69814);
+/* harmony import */ var ora__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69814);
 /* harmony import */ var _commands_progress_progress_log_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16530);
 /* harmony import */ var _report_formats_paragraph_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64496);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(61042);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61042);
 
 
 
@@ -490,9 +490,9 @@ function phaseView(logger, stream = process.stderr) {
     const isLive = stream.isTTY && stream.columns > 0 && process.env.TERM !== 'dumb' && !process.env.CI;
     const { print, ...waits } = (0,_commands_progress_progress_log_js__WEBPACK_IMPORTED_MODULE_0__/* .createWaitLog */ .a)(logger, stream.columns);
     let spinner;
-    const start = () => (0,ora__WEBPACK_IMPORTED_MODULE_2__/* ["default"] */ .Ay)({ stream, isEnabled: true, discardStdin: false, color: process.env.NO_COLOR ? false : 'cyan' });
+    const start = () => (0,ora__WEBPACK_IMPORTED_MODULE_3__/* ["default"] */ .Ay)({ stream, isEnabled: true, discardStdin: false, color: process.env.NO_COLOR ? false : 'cyan' });
     const phaseEnd = (text, seconds, ok) => {
-        const duration = (0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(seconds);
+        const duration = (0,_text_time_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(seconds);
         const width = Math.min(MAX_COLUMNS, stream.columns || MAX_COLUMNS) - duration.length - 2;
         spinner?.stop();
         const label = `${ok ? '✔' : '✖'} ${text}`;
@@ -621,7 +621,7 @@ const MAX_NAMED_HOSTS = 10;
 const UNKNOWN_BASE = 'This plan assumes that the last merge was applied, because gh could not read its check run.';
 function buildTerminalReport(report, options) {
     if (report.status !== undefined)
-        return (0,legend/* withLegend */.m)((0,commands_status/* statusBlocks */.Vc)(report.status, false), report.legend);
+        return (0,legend/* withLegend */.m)((0,commands_status/* statusBlocks */.Vc)(report.status, false, report.mayRestart), report.legend);
     if (report.explanation !== null || report.plan.clusters.length === 0)
         return (0,report_document/* buildDocument */.a7)(report);
     const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report, options) : undefined;
@@ -662,7 +662,7 @@ function takeFindingBlocks(report, plan, summary, options) {
     const risks = (0,block/* omitShownItems */.TE)(takeUnshownItems(findings.risks, options), summary);
     const warnings = takeUnshownItems([...findings.warnings, ...(0,preflight/* listPreflightWarnings */.Bc)(plan.preflight)], options);
     const informativeNotes = [
-        ...takeUnshownItems(findings.remarks, options),
+        ...takeUnshownItems([...findings.background, ...findings.remarks], options),
         ...((0,unfinished_run/* isInterrupted */.fT)(report) ? findings.remedies : []),
     ];
     const toDoTitle = (0,verdict/* executesSteps */.gl)(report) ? 'Next' : 'To do';

@@ -587,7 +587,7 @@ async function findIgnoredInventory(checkout, files, named) {
 /* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
 
 
-const PUBLISHABLE = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/), 'gm');
+const PUBLISHABLE = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/, /_k3s_sha256["']?[:=] *["']?[\da-f]{64}/), 'gm');
 const SECRET_FORMAT = new RegExp((0,_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/));
 const NAME = /(?<![\w-])(?:([\w-]+)["']?[ \t]*[:=]|(--[\w-]+) (?!-))[ \t]*/g;
 const FURTHER_NAME = /(?:passwords|tokens|_pat|psk)$/i;
@@ -826,16 +826,16 @@ function reviewChanges(checkout, changes, own = linesOf()) {
     if (secrets.length === 0)
         return { refusal: null, diff: changes.flatMap((change) => diffLines(change, own)) };
     const places = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_1__/* .formatList */ .ki)([...new Set(secrets.map(({ place }) => place))]);
-    const fix = 'Encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores. If it is no secret, commit and push it yourself.';
+    const fix = 'encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores.';
     if (secrets.every(({ commit }) => commit === null))
         return {
-            refusal: `Do not commit ${places} in plain text: anyone who can read the repository could use it. ${fix}`,
+            refusal: `Do not commit ${places} unchecked: it may be a secret. If it is no secret, commit and push it yourself. If it is one, ${fix}`,
             diff: [],
         };
     const pushed = /^-(\w{12})/m.exec(checkout.git('rev-list', '--boundary', ...UNPUSHED) ?? '')?.[1];
     const reset = checkout.gitCommand('reset', '--soft', pushed ?? 'origin/HEAD');
     return {
-        refusal: `Do not push ${places}: it may be a secret. A push also publishes what a later commit has deleted, so turn your unpushed commits back into edits with "${reset}". ${fix}`,
+        refusal: `Do not push ${places} unchecked: it may be a secret. If it is no secret, push your commits yourself. If it is one, a later commit cannot hide it, so turn your unpushed commits back into edits with "${reset}". Then ${fix}`,
         diff: [],
     };
 }

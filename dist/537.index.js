@@ -538,6 +538,7 @@ var hashes = __webpack_require__(23619);
 
 
 
+
 const LABEL = 'fleet-role-drift';
 const STATE_LINE = /^<!-- fleet-role state (\S+) -->$/;
 function stateLine({ severity, servers, isUnchecked }, { source, groups }) {
@@ -651,7 +652,7 @@ async function updateIssue(options, issue, drift, marker) {
     const now = stateOf(drift);
     const report = formatReport(drift, runUrl);
     if (hasWorsened(before, now))
-        await issues.createComment({ ...target, body: report });
+        await issues.createComment({ ...target, body: `**${(0,formats_escape/* outsideTable */.WC)((0,formats_escape/* escapeProse */.fd)(drift.title))}**\n\n${report}` });
     if (now.isUnchecked && (0,views_drift/* isWorse */.Bx)(before.severity, 'unknown')) {
         await issues.update({
             ...target,
@@ -727,8 +728,8 @@ async function ownLogin(github) {
     return 'github-actions[bot]';
 }
 
-// EXTERNAL MODULE: ./lib/github/publish.js + 4 modules
-var publish = __webpack_require__(55617);
+// EXTERNAL MODULE: ./lib/github/publish.js + 5 modules
+var publish = __webpack_require__(31479);
 // EXTERNAL MODULE: ./lib/github/reviewed-plan.js + 1 modules
 var reviewed_plan = __webpack_require__(82003);
 // EXTERNAL MODULE: ./lib/github/urls.js
@@ -781,7 +782,7 @@ function connectWorkflow(settings, event, logger, signal, onCheckRun) {
         commentPlan(report) {
             const { sameInventory, plan } = report;
             const isEdited = !sameInventory && (event.isOwnRepository || plan.base !== null);
-            return comment(() => (0,publish/* renderIssue */.yi)(report, (0,manual/* messagesUrl */._j)()).body, isEdited && !plan.clusters.every(select_findings/* isUnchanged */._5));
+            return comment(() => (0,publish/* renderComment */.wQ)(report, (0,manual/* messagesUrl */._j)()), isEdited && !plan.clusters.every(select_findings/* isUnchanged */._5));
         },
         commentFailure: ({ cause }) => comment(() => (0,formats_escape/* escapeProse */.fd)(`The latest commit could not be planned. ${cause}`), false),
         findReview(commits, inventory) {

@@ -1770,9 +1770,11 @@ function dropColonAfterRun(text) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AU: () => (/* binding */ fold),
 /* harmony export */   Fb: () => (/* binding */ describeWhereToRun),
 /* harmony export */   IH: () => (/* binding */ textBlocks),
 /* harmony export */   L: () => (/* binding */ commandBlock),
+/* harmony export */   NP: () => (/* binding */ backgroundLine),
 /* harmony export */   TE: () => (/* binding */ omitShownItems),
 /* harmony export */   ZV: () => (/* binding */ listBlocks),
 /* harmony export */   c0: () => (/* binding */ retryBlock),
@@ -1786,6 +1788,12 @@ function textBlocks(lines) {
 }
 function listBlocks(title, items) {
     return items.length === 0 ? [] : [{ kind: 'list', title, items }];
+}
+function fold(blocks, title = 'Background') {
+    return blocks.map((block) => (block.kind === 'table' ? block : { fold: title, ...block }));
+}
+function backgroundLine(text) {
+    return { code: null, text, isBackground: true };
 }
 function commandBlock(title, lines) {
     return { kind: 'preformatted', isCommand: true, title, lines };
@@ -1842,12 +1850,18 @@ const LIMITS = {
     issue: 60_000,
     jobSummary: 1_000_000,
 };
+const FOLDS = ['', 'The plan', 'Background'];
 const ROW_LIMITS = [10_000, 1_000, 200, 50, 10, 3, 0];
 function toMarkdown(blocks, bytes, docs, source = null) {
-    const shown = (0,_workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withWorkflowAdvice */ .C)(blocks);
+    const shown = (0,_workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withWorkflowAdvice */ .C)(blocks, { linksForm: true });
+    const folds = [...Map.groupBy(shown, ({ fold }) => fold ?? '')].toSorted(([a], [b]) => FOLDS.indexOf(a) - FOLDS.indexOf(b));
     let text = '';
     for (const maxRows of ROW_LIMITS) {
-        text = shown.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
+        const parts = folds.map(([title, group]) => {
+            const content = group.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
+            return title === '' ? content : `<details>\n<summary>${title}</summary>\n\n${content}\n\n</details>`;
+        });
+        text = parts.join('\n\n');
         if (Buffer.byteLength(text) <= bytes)
             return text;
     }
@@ -1882,13 +1896,14 @@ function renderText(block, targets) {
     if (!block.hasHeadline)
         return [lines.join('  \n'), '', ...choices].join('\n').trimEnd();
     const [headline, ...others] = lines;
-    return [`**${headline}**`, '', ...others.map((line) => `- ${line}`)].join('\n').trimEnd();
+    const body = others.length > 1 ? others.map((line) => `- ${line}`) : others;
+    return [headline ? `**${headline}**` : '', '', ...body].join('\n').trim();
 }
 function renderSummaryLine(line, { docs, source }) {
     if (typeof line === 'string')
-        return (0,_escape_js__WEBPACK_IMPORTED_MODULE_1__/* .outsideTable */ .WC)((0,_escape_js__WEBPACK_IMPORTED_MODULE_1__/* .escapeProse */ .fd)(line));
-    const text = renderWithLocationLinks(line, (0,_block_js__WEBPACK_IMPORTED_MODULE_0__/* .prefixLabel */ .xY)(line, line.text), source);
-    return line.code === null ? text : `${text} (${renderMessageCode(line.code, docs)})`;
+        return (0,_workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .linkForm */ .n)((0,_escape_js__WEBPACK_IMPORTED_MODULE_1__/* .outsideTable */ .WC)((0,_escape_js__WEBPACK_IMPORTED_MODULE_1__/* .escapeProse */ .fd)(line)));
+    const text = (0,_workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .linkForm */ .n)(renderWithLocationLinks(line, (0,_block_js__WEBPACK_IMPORTED_MODULE_0__/* .prefixLabel */ .xY)(line, line.text), source));
+    return (line.code === null ? text : `${text} (${renderMessageCode(line.code, docs)})`).trim();
 }
 function renderPreformatted({ lines, isDiff }, maxRows) {
     const shown = isDiff ? lines.slice(0, maxRows + 1) : lines;
@@ -1898,7 +1913,7 @@ function renderPreformatted({ lines, isDiff }, maxRows) {
 }
 function renderListItem(item, { docs, source }) {
     const prefix = item.code === null ? '' : `${renderMessageCode(item.code, docs)}: `;
-    const text = renderWithLocationLinks(item, item.lead ?? item.text, source);
+    const text = (0,_workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .linkForm */ .n)(renderWithLocationLinks(item, item.lead ?? item.text, source));
     return `- ${prefix}${text}${renderCommands(item)}`;
 }
 function renderList({ title, items }, maxRows, targets) {
@@ -1969,26 +1984,40 @@ function encodePath(path) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C: () => (/* binding */ withWorkflowAdvice)
+/* harmony export */   C: () => (/* binding */ withWorkflowAdvice),
+/* harmony export */   n: () => (/* binding */ linkForm)
 /* harmony export */ });
 /* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(40906);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _text_code_spans_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20698);
 /* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67015);
 
 
 
 
-function withWorkflowAdvice(blocks) {
+
+const HOW_TO_REVERT = 'To revert an edit, press "Revert" on its merged pull request, and merge that.';
+function withWorkflowAdvice(blocks, { linksForm = false } = {}) {
     const workflow = (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)();
     if (workflow === null)
         return blocks;
     const worded = blocks.map(wordCommands);
     const texts = worded.map(textOf);
-    const first = texts.findIndex((text) => listDirections(workflow, text).length > 0);
-    if (first < 0)
-        return worded;
-    return worded.toSpliced(first + 1, 0, ...(0,_block_js__WEBPACK_IMPORTED_MODULE_3__/* .textBlocks */ .IH)(listDirections(workflow, texts.join('\n'))));
+    const text = texts.join('\n');
+    const first = texts.findIndex((each) => listDirections(workflow, each, linksForm).length > 0);
+    const directions = (0,_block_js__WEBPACK_IMPORTED_MODULE_3__/* .textBlocks */ .IH)(listDirections(workflow, text, linksForm));
+    const reverts = /\brevert (?:its?|that|the)\b/.test(text) ? (0,_block_js__WEBPACK_IMPORTED_MODULE_3__/* .fold */ .AU)((0,_block_js__WEBPACK_IMPORTED_MODULE_3__/* .textBlocks */ .IH)([HOW_TO_REVERT])) : [];
+    return [...worded.toSpliced(first + 1, 0, ...directions), ...(linksForm ? reverts : [])];
+}
+function linkForm(markdown) {
+    const formUrl = (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)()?.formUrl;
+    const pieces = markdown.matchAll(new RegExp(`${_text_code_spans_js__WEBPACK_IMPORTED_MODULE_4__/* .CODE_SPAN */ .$p}|${_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .FORM_MENTION */ .UW.source}`, 'g'));
+    const mention = [...pieces].find(({ groups }) => groups?.fence === undefined);
+    if (formUrl === undefined || mention === undefined)
+        return markdown;
+    const { index, 0: words } = mention;
+    return `${markdown.slice(0, index)}[${words}](${formUrl})${markdown.slice(index + words.length)}`;
 }
 function wordCommands(block) {
     if (block.kind === 'list')
@@ -2011,17 +2040,17 @@ function textOf(block) {
         return block.lines.map(lineToText).join('\n');
     return block.kind === 'table' ? block.rows.flat().join('\n') : '';
 }
-function listDirections(workflow, text) {
-    const { formUrl, fileUrl } = workflow;
+function listDirections({ formUrl, fileUrl }, text, linksForm) {
     const lines = [];
-    if ((0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .namesForm */ .vV)(text))
-        lines.push({ code: null, text: (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .describeForm */ .wg)(workflow, text), url: formUrl });
+    if (_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .FORM_MENTION */ .UW.test(text)) {
+        if (!linksForm)
+            lines.push(`The workflow's form is under "Run workflow" at ${formUrl}.`);
+        lines.push(...(0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .describeFields */ .VO)(text));
+    }
     if (text.includes(_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .IN_WORKFLOW_FILE */ .rJ)) {
         const how = `The workflow file is ${fileUrl}. After an edit, start a new run, because a re-run uses the old file.`;
         lines.push({ code: null, text: how, url: fileUrl });
     }
-    if (/\brevert (?:its?|that|the)\b/.test(text))
-        lines.push({ code: null, text: 'To revert an edit, press "Revert" on its merged pull request, and merge that.' });
     return lines;
 }
 

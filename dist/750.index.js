@@ -5188,6 +5188,8 @@ async function runOnServerFiles(own, project, confirmed) {
 
 // EXTERNAL MODULE: ./lib/state/recovery/request.js
 var request = __webpack_require__(99180);
+// EXTERNAL MODULE: ./lib/text/code-spans.js
+var code_spans = __webpack_require__(20698);
 // EXTERNAL MODULE: ./lib/hosts/probes/logs.js
 var logs = __webpack_require__(1952);
 ;// CONCATENATED MODULE: ./lib/hosts/recovery/bbolt.js
@@ -5230,6 +5232,7 @@ function fnv1a(bytes) {
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/recovery/datastore.js
+
 
 
 
@@ -5304,7 +5307,9 @@ function datastoreResult(result) {
     if (result.kind === 'done')
         return step_result.OK;
     const lines = result.kind === 'exited' ? (0,logs/* relevantLines */.pp)(result.stderr, { maxLines: 3 }) : [];
-    return (0,step_result/* failed */.g)(`${lines.map((line) => line.replace('fleet-role: ', '')).join('; ') || describeFailure(result)}.`);
+    const isFromK3s = (line) => /^(?:level=|[A-Z]{4}\[|[IWEF]\d{4} |\{|panic: )/.test(line);
+    const clauses = lines.map((line) => isFromK3s(line) ? `k3s ${(0,code_spans/* quoteLogLine */.zH)(line)}` : line.replace('fleet-role: ', ''));
+    return (0,step_result/* failed */.g)(`${clauses.join('; ') || describeFailure(result)}.`);
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/compose/recovery.js
@@ -8732,9 +8737,9 @@ async function service_watchStart(machine, unit) {
         throw await startError(machine, unit, 'keeps exiting after its start');
 }
 async function startError({ connection, host }, unit, problem) {
-    const [line = ''] = await (0,logs/* readLog */.x6)(connection, host, unit, 1);
-    const output = (0,remote_output/* firstLine */.TM)(line);
-    return new HostError(`${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run ${(0,quoting/* quoteWords */.AD)('journalctl', '-u', unit)} for details.`);
+    const [line] = await (0,logs/* readLog */.x6)(connection, host, unit, 1);
+    const detail = line ? `It ${(0,code_spans/* quoteLogLine */.zH)(line)}` : `Run ${(0,quoting/* quoteWords */.AD)('journalctl', '-u', unit)} for details`;
+    return new HostError(`${unit} ${problem}. ${detail}.`);
 }
 function throwIfStartedSince(machine, role, observed) {
     const before = observed.services.kind === 'known' ? observed.services.value[role].instance : '';
@@ -12015,7 +12020,7 @@ function offerToRecord(backup, { facts, clients, backups }) {
 function noteBackup(host, path, context) {
     offerToRecord(`${host}:${path}`, context);
     const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
-    context.notes.push({ code: 'snapshot-saved', message, hosts: [host] });
+    context.notes.push({ code: 'snapshot-saved', message, hosts: [host], isBackground: true });
 }
 async function verifyKeysAreDeleted(host, { clients }) {
     const keys = await clients.hosts.listKeys(host);
@@ -12078,7 +12083,8 @@ async function saveSnapshot(server, context) {
         ? (0,rewind/* describeUndo */.WJ)(facts, server.name, result.location)
         : `${subject} was saved on ${server.name}: ${result.location}.${pruning}`;
     offerToRecord(`${server.name}:${result.location}`, context);
-    notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
+    const isBackground = !(0,rewind/* isAboutToRewind */.oR)(facts) && result.pruneError === null;
+    notes.push({ code: 'snapshot-saved', message, hosts: [server.name], isBackground });
     return step_result.OK;
 }
 
@@ -12684,6 +12690,8 @@ var logs = __webpack_require__(1952);
 var state_notes = __webpack_require__(59695);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(2862);
+// EXTERNAL MODULE: ./lib/text/code-spans.js
+var code_spans = __webpack_require__(20698);
 // EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/pods.js
 var pods = __webpack_require__(65532);
 // EXTERNAL MODULE: ./lib/state/pods/unschedulable.js
@@ -12727,6 +12735,7 @@ function describeUnschedulablePods(workloads) {
 
 
 
+
 async function noteFailureLogs({ view, steps, outcome, notes, options }) {
     const facts = view.facts();
     const failedStarts = steps.started.filter((step) => step.state === 'failed' && (0,step_properties/* expectsRunningService */.fk)(step));
@@ -12745,8 +12754,9 @@ async function noteFailureLogs({ view, steps, outcome, notes, options }) {
         const lines = await options.hosts.log(host.host, service);
         const likeliest = (0,logs/* findLikeliestLine */.O4)(lines);
         for (const line of lines) {
-            const brief = line === likeliest ? `k3s on ${host.name} logged: ${line}` : null;
-            notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name], brief });
+            const logged = `on ${host.name} ${(0,code_spans/* quoteLogLine */.zH)(line)}`;
+            const brief = line === likeliest ? `k3s ${logged}` : null;
+            notes.push({ code: 'k3s-log', message: `${service} ${logged}`, hosts: [host.name], brief });
         }
     }
 }
@@ -13369,11 +13379,17 @@ var drift = __webpack_require__(38199);
 var stale_commit = __webpack_require__(31711);
 // EXTERNAL MODULE: ./lib/plan/inputs/plan-inputs.js + 2 modules
 var plan_inputs = __webpack_require__(32009);
+// EXTERNAL MODULE: ./lib/plan/next-apply/possible-restarts.js
+var possible_restarts = __webpack_require__(45986);
 // EXTERNAL MODULE: ./lib/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(32894);
 // EXTERNAL MODULE: ./lib/reconcile/lost-hosts/replacements.js
 var replacements = __webpack_require__(79796);
+// EXTERNAL MODULE: ./lib/reconcile/observe/exit-lines.js
+var exit_lines = __webpack_require__(3041);
 ;// CONCATENATED MODULE: ./lib/reconcile/drift/check-drift.js
+
+
 
 
 
@@ -13388,24 +13404,29 @@ async function checkDrift(first, history, clients) {
     const factsAtHead = edit === null ? facts : (0,assess/* factsOf */.xS)({ ...first, input: edit });
     const clusterAtHead = factsAtHead.state.desired.cluster;
     let assessment = first;
-    if (clients !== undefined && clusterAtHead.valid)
-        assessment = await (0,replacements/* findReplacements */.p)(first, clients, clusterAtHead);
+    if (clients !== undefined) {
+        assessment = { ...first, observed: { ...first.observed, exitLines: await (0,exit_lines/* readExitLines */.q)(facts, clients) } };
+        if (clusterAtHead.valid)
+            assessment = await (0,replacements/* findReplacements */.p)(assessment, clients, clusterAtHead);
+    }
     const { intent } = assessment;
     let plan = planDifferences(assessment);
     if (!plan.cluster.valid)
         return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
     const editedHosts = listEditedHosts(edit);
     plan = { ...plan, notes: [...(0,drift/* buildDriftNotes */.jq)(factsAtHead, intent.head, editedHosts), ...plan.notes] };
-    if (clients !== undefined && dependsOnNextApply(facts, intent, editedHosts)) {
-        const situation = await findSituationOfNextApply(first, history, clients);
-        if (situation !== null)
-            plan = { ...plan, ...(0,drift/* withSituation */.NB)(plan, situation), situation };
-    }
-    return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
+    if (clients === undefined)
+        return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
+    const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
+    const { state } = apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply);
+    const situation = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state)).situation;
+    if (situation !== null)
+        plan = { ...plan, ...(0,drift/* withSituation */.NB)(plan, situation), situation };
+    return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan), mayRestart: (0,possible_restarts/* listPossibleRestarts */.O)(state) };
 }
 function planDifferences({ input, intent, observed }) {
     const plan = (0,make_plan/* makePlan */.Cs)(input, { ...intent, allowRollback: true }, observed);
-    const comparesWithStaleHead = input.notes.some(({ code }) => code === 'base-unreadable') && (0,stale_commit/* isCommitStale */.r)(intent);
+    const comparesWithStaleHead = input.notes.some(({ code }) => code === 'base-unreadable') && (0,stale_commit/* isCommitStale */.r3)(intent);
     const hasDifferences = plan.steps.length + plan.refusals.length > 0;
     if (comparesWithStaleHead && hasDifferences)
         return (0,make_plan/* makePlan */.Cs)(input, { ...intent, allowRollback: false }, observed);
@@ -13416,7 +13437,7 @@ function listEditedHosts(edit) {
     return [...new Set(changes.map(({ host }) => host))];
 }
 function dependsOnNextApply({ members }, intent, editedHosts) {
-    if (!(0,stale_commit/* isCommitStale */.r)(intent))
+    if (!(0,stale_commit/* isCommitStale */.r3)(intent))
         return editedHosts.length > 0 || members.hasUnfinishedApply;
     const isOvertaken = intent.relation === 'behind' && intent.appliedCommit?.place.kind === 'no-checkout';
     return !isOvertaken;
@@ -13433,7 +13454,7 @@ async function readUnappliedEdit({ members, state }, { repository, fleets }) {
     const { name } = state.desired.cluster;
     return (0,plan_inputs/* planInputs */.Zp)(committed, applied).find(({ desired }) => desired.cluster.name === name) ?? null;
 }
-async function findSituationOfNextApply(drift, history, clients) {
+async function assessNextApply(drift, history, clients) {
     let { fleets } = history;
     const { fleet: committed } = await fleets.at(drift.intent.head);
     if (committed !== null && (await (0,base_commit/* hasUncommittedEdit */.qP)(drift.input, fleets)))
@@ -13445,9 +13466,7 @@ async function findSituationOfNextApply(drift, history, clients) {
     const intent = { ...drift.intent, mode: 'apply' };
     const options = { ...clients, repository: history.repository, fleets, intent, usesLastAppliedBase: true };
     const apply = await (0,replacements/* findReplacements */.p)(await (0,assess/* assess */.no)(declared, options, drift.observed.hosts), clients);
-    if (!apply.input.desired.cluster.valid)
-        return null;
-    return (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)({ ...apply, desired: apply.input.desired })).situation;
+    return apply.input.desired.cluster.valid ? apply : null;
 }
 
 // EXTERNAL MODULE: ./lib/cluster/lock/cluster-lock.js + 1 modules
@@ -14677,8 +14696,8 @@ var external_node_os_ = __webpack_require__(48161);
 var events = __webpack_require__(76322);
 // EXTERNAL MODULE: ./lib/github/logger.js
 var github_logger = __webpack_require__(16067);
-// EXTERNAL MODULE: ./lib/github/publish.js + 4 modules
-var publish = __webpack_require__(55617);
+// EXTERNAL MODULE: ./lib/github/publish.js + 5 modules
+var publish = __webpack_require__(31479);
 // EXTERNAL MODULE: ./lib/github/state-record.js
 var state_record = __webpack_require__(90022);
 // EXTERNAL MODULE: ./lib/messages/errors.js
@@ -14913,7 +14932,7 @@ var lists = __webpack_require__(80314);
 
 
 function findBasis(merge, own, intent, history) {
-    const { isOutdated = false, isAtWork = false, isBaseValid } = history;
+    const { isOutdated = false, isAtWork = false, isBaseValid, offBranch } = history;
     const { recorded, ...edit } = own.input;
     const { cluster, impact, parts, refusals, preflight } = merge.plan;
     const planned = new Set([...impact.restarted, ...impact.started]);
@@ -14928,14 +14947,18 @@ function findBasis(merge, own, intent, history) {
         return { mayRestart, isAtWork };
     const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
     const isRefused = refusals.length > 0 && own.plan.refusals.length > 0 && (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length === 0;
+    const awaited = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
     const record = {
         takenAt: recorded.takenAt,
         isOutdated,
         awaitsRemoval: recorded.awaitsRemoval === true,
         isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
         isRefused,
-        awaited: refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [],
-        mayBeRepair: !isBaseValid || (!(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded)),
+        offBranch,
+        awaited,
+        areUnreachable: awaited.every((name) => (0,state_record/* listMarked */.X)(recorded, 'unreachable').includes(name)),
+        lacksPrerequisite: awaited.length > 0 || (offBranch !== undefined && offBranch.isInMerge !== 'yes'),
+        mayBeRepair: !isBaseValid || offBranch?.isInMerge === 'yes' || (!(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded)),
     };
     return { mayRestart, isAtWork, record };
 }
@@ -14956,7 +14979,8 @@ function mayBeRepair({ desired, changes }, record) {
     const hasTroubledServer = desired.base?.servers.some((name) => troubled.includes(name));
     const repairsHost = changes.some(({ host, kind }) => hasTroubledServer || (troubled.includes(host) && kind !== 'promotion' && kind !== 'join-url'));
     const { versionChanges = [] } = desired.cluster;
-    if (repairsHost || (versionChanges.length === 0 && (0,state_record/* listMarked */.X)(record, 'blocked').length > 0))
+    const keepsRolesAndVersions = versionChanges.length === 0 && changes.every(({ role }) => role.from === role.to);
+    if (repairsHost || (keepsRolesAndVersions && (0,state_record/* listMarked */.X)(record, 'blocked').length > 0))
         return true;
     const runs = (version) => [...record.nodes.values()].some(({ release }) => (0,progress/* isAmong */.FB)(version, release));
     return versionChanges.some(({ from, to }) => {
@@ -14991,7 +15015,6 @@ var plan_inputs = __webpack_require__(32009);
 
 
 
-
 const MAX_COMMITS = 300;
 const MAX_COMMITS_WITHOUT_CHECK = 50;
 const MAX_COMMITS_READ = 30;
@@ -15005,9 +15028,12 @@ async function findLastApplies(context, desired, tip) {
     if (found === null)
         return { ...NO_APPLIES, isUnknown: true };
     const { runsOf, recorded, green } = found;
-    const isOnBranch = recorded?.applied && (await repository.isAncestor(recorded.applied, tip)) === 'yes';
-    const known = green ?? (isOnBranch ? recorded?.applied : null);
-    const later = known && commits.includes(known) ? commits.slice(0, commits.indexOf(known)) : commits;
+    const known = green ?? recorded?.applied;
+    if (known && (await repository.isAncestor(known, tip)) !== 'yes') {
+        const isInMerge = await repository.isAncestor(known, fleets.head.commit);
+        return { ...NO_APPLIES, recorded, offBranch: { commit: known, isInMerge } };
+    }
+    const later = known ? await repository.firstParents(tip, known) : commits;
     const unfinished = later.filter((commit) => (0,earlier_runs/* inferOutcome */.NS)(runsOf.get(commit) ?? []) === 'unfinished' || recorded?.begun.includes(commit));
     const stopped = unfinished.filter((commit) => runsOf.get(commit)?.some(({ isStopped }) => isStopped));
     const oldest = unfinished.at(-1);
@@ -15025,7 +15051,7 @@ function listUnrecordedRuns(runs, recorded) {
     });
 }
 async function searchRuns(context, listEarlierRuns, desired, commits) {
-    const { fleets } = context;
+    const { fleets, repository } = context;
     const search = { runsOf: new Map() };
     let withoutCheck = 0;
     for (const commit of commits) {
@@ -15037,8 +15063,19 @@ async function searchRuns(context, listEarlierRuns, desired, commits) {
         search.recorded = recorded;
         const outcome = (0,earlier_runs/* inferOutcome */.NS)(runs);
         if (recorded?.applied) {
-            if (commit === recorded.applied || (await isConclusive(context, recorded, commits[0] ?? commit)))
+            const { applied } = recorded;
+            const tip = commits[0] ?? commit;
+            if (commit === applied || (await repository.isAncestor(applied, tip)) !== 'yes')
                 break;
+            if (!(await repository.firstParents(tip, applied)).includes(commit))
+                break;
+            if ((await fleets.changedFilesAt(applied, tip)).length === 0) {
+                const ownRuns = await listEarlierRuns(applied, fleets.head.inventory);
+                if (ownRuns === null)
+                    return null;
+                search.runsOf.set(applied, ownRuns);
+                return { ...search, recorded: findNewestRecord(ownRuns, desired, recorded) };
+            }
         }
         else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
             search.green ??= commit;
@@ -15060,13 +15097,6 @@ function findNewestRecord(runs, { cluster, base, hosts }, newest) {
         return { ...(0,github_state_record/* withHostNames */.ty)(stored, names), takenAt: time, readAt: Date.now() };
     }
     return newest;
-}
-async function isConclusive({ fleets, repository }, record, tip) {
-    const { applied } = record;
-    const mayBeAtWork = (0,state_record/* listMarked */.X)(record, 'active').length + (0,state_record/* listMarked */.X)(record, 'cordoned').length > 0;
-    if (!applied || mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes')
-        return false;
-    return (await fleets.changedFilesAt(applied, tip)).length === 0;
 }
 async function isApplicable({ at, head }, commit) {
     const { fleet } = await at(commit);
@@ -15109,7 +15139,7 @@ async function planMerge(context) {
     const { plans, unapplied } = base !== null && startsApply
         ? await planSinceApplied(context, base)
         : { plans: plansOf(await planFrom(context, () => base)), unapplied: null };
-    const skipsBase = plans.some((plan) => plan.base !== null && plan.base !== base);
+    const skipsBase = plans.some((plan) => ![null, base, plan.basis?.record?.offBranch?.commit].includes(plan.base));
     return { ...(0,invocation_context/* createReport */.LU)(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
 }
 async function readMerge({ repository, fleets, settings, event, io, }) {
@@ -15156,13 +15186,14 @@ async function planSinceApplied(context, base) {
     return planFromHistory(context, base, history.map(() => ({ ...NO_APPLIES, isOutdated: true, isAtWork: true })));
 }
 async function planFromHistory(context, base, history) {
-    const own = await planFrom(context, () => base, history);
-    const startOf = (last) => (last?.isBehind && last.applied) || base;
+    const baseOf = (last) => (last?.offBranch?.isInMerge === 'yes' ? last.offBranch.commit : base);
+    const own = await planFrom(context, baseOf, history);
+    const startOf = (last) => (last?.isBehind && last.applied) || baseOf(last);
     const sinceApplied = history.some(({ isBehind }) => isBehind) ? await planFrom(context, startOf, history) : own;
     const plans = own.map((edit, index) => {
         const other = sinceApplied[index];
         const merge = other?.plan.base && !other.plan.preview ? other : edit;
-        const isBaseValid = edit.plan.base === base;
+        const isBaseValid = edit.plan.base === baseOf(history[index]);
         return { ...merge.plan, basis: findBasis(merge, edit, context.intent, { ...history[index], isBaseValid }) };
     });
     if (history.some(({ isUnknown }) => isUnknown))
@@ -15468,42 +15499,50 @@ class Progress {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   h: () => (/* binding */ status)
 /* harmony export */ });
-/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
-/* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80173);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86146);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14853);
+/* harmony import */ var _plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(45986);
+/* harmony import */ var _reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9726);
+/* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64235);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80173);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(86146);
+
+
 
 
 
 
 function status(context, onAssessed) {
     const { inputs, fleets, io } = context;
-    return (0,_execution_clients_js__WEBPACK_IMPORTED_MODULE_1__/* .withClients */ .B)(context, async (access) => {
+    return (0,_execution_clients_js__WEBPACK_IMPORTED_MODULE_3__/* .withClients */ .B)(context, async (access) => {
         const clients = access.clients();
         const observedAt = new Date(clients.clock()).toISOString();
         const clusters = [];
+        const mayRestart = new Map();
         for (const input of inputs) {
             const assess = async (probingClients) => {
                 const assessment = await access.assess(input, probingClients);
                 onAssessed?.(assessment);
+                if (!input.preview)
+                    mayRestart.set(input.desired.cluster.name, (0,_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_0__/* .listPossibleRestarts */ .O)((0,_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_1__/* .factsOf */ .xS)(assessment).state));
                 return assessment;
             };
-            const reading = (0,_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__/* .readStatus */ .r)(assess, clients);
+            const reading = (0,_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_2__/* .readStatus */ .r)(assess, clients);
             const phase = `Observing ${input.desired.cluster.name}`;
             clusters.push(await io.during(phase, () => unlessCancelled(reading, io.signal)));
         }
         const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
         const { inventory, commit: head } = fleets.head;
         return {
-            ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_2__/* .createReport */ .LU)(context, []),
+            ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_4__/* .createReport */ .LU)(context, []),
             isFinished: true,
+            mayRestart,
             status: { version: 1, healthy, observedAt, inventory, head, clusters },
         };
     });
 }
 function unlessCancelled(work, signal) {
     return new Promise((resolve, reject) => {
-        const cancel = () => reject(new _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__/* .UserError */ .yo('The run was cancelled.'));
+        const cancel = () => reject(new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo('The run was cancelled.'));
         if (signal.aborted)
             cancel();
         signal.addEventListener('abort', cancel);
@@ -15638,6 +15677,7 @@ function isNeededForQuorum(facts, host) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   AC: () => (/* binding */ deleteNode),
 /* harmony export */   B_: () => (/* binding */ startServers),
+/* harmony export */   Fo: () => (/* binding */ FOR_MORE_LOG),
 /* harmony export */   Gs: () => (/* binding */ kubectlOn),
 /* harmony export */   Gx: () => (/* binding */ setHostname),
 /* harmony export */   JE: () => (/* binding */ adviseLog),
@@ -15712,6 +15752,7 @@ function readLog(host) {
         container: ['logs', '--tail=50', name],
     }));
 }
+const FOR_MORE_LOG = 'If you need more of the log, run:';
 function adviseLog(host) {
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`Fix the error in the log of ${host.name}:`, readLog(host));
 }
@@ -15797,13 +15838,16 @@ function returnToSqlite(host) {
     const recreate = current?.recreateCommands?.server;
     if (recreate === undefined)
         return null;
-    const docker = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host.host));
+    const start = { kind: 'start', host: name, role: 'server', command: recreate };
     const container = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([host.service('server')?.name ?? '']);
+    if (!host.service('server')?.name)
+        return [start];
+    const docker = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host.host));
     const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
     const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
     const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
     const inProject = undo((0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .enterDirectory */ ._Y)(host.host.directory), stop.command, moveInVolume, setting);
-    return [inProject, { kind: 'start', host: name, role: 'server', command: recreate }];
+    return [inProject, start];
 }
 function startServers(hosts) {
     const starts = hosts.map((host) => chooseActionForMissingContainer(host) ?? startService(host, 'server'));
@@ -15913,13 +15957,13 @@ function adviseSurplusVoter(facts, host) {
 /* harmony export */   o: () => (/* binding */ wrongClock)
 /* harmony export */ });
 /* harmony import */ var _state_observed_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49583);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61042);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(988);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(61042);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(988);
 
 
 
 function describeError(milliseconds) {
-    const duration = (0,_text_time_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(Math.abs(milliseconds) / 1000, Math.round);
+    const duration = (0,_text_time_js__WEBPACK_IMPORTED_MODULE_1__/* .formatAge */ .nV)(Math.abs(milliseconds) / 1000, Math.round);
     return `about ${duration} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
 }
 function wrongClock(facts, { name, runsUnderSystemd }) {
@@ -15932,8 +15976,8 @@ function wrongClock(facts, { name, runsUnderSystemd }) {
         ? 'with NTP, for example with "sudo timedatectl set-ntp true".'
         : "with NTP. On a Mac, k3s uses the clock of Docker's virtual machine.";
     if (isCertain)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(`${cause} the others, so tokens and certificates may be rejected.`, `Synchronize it ${how}`);
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(`${cause} that of the machine that runs fleet-role.`, `Synchronize whichever is wrong ${how}`);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_2__/* .finding */ .gk)(`${cause} the others, so tokens and certificates may be rejected.`, `Synchronize it ${how}`);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_2__/* .finding */ .gk)(`${cause} that of the machine that runs fleet-role.`, `Synchronize whichever is wrong ${how}`);
 }
 const wrongClocks = (facts) => {
     const ofHosts = facts.hosts.flatMap((host) => {
@@ -15947,7 +15991,7 @@ const wrongClocks = (facts) => {
     return [
         ...ofHosts,
         {
-            ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, 'Synchronize that machine with NTP. If its clock is right, synchronize the hosts.'),
+            ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_2__/* .finding */ .gk)(cause, 'Synchronize that machine with NTP. If its clock is right, synchronize the hosts.'),
             hosts: [],
         },
     ];
@@ -16207,8 +16251,9 @@ function adviseRollout(facts) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Z: () => (/* binding */ staleCommit),
-/* harmony export */   r: () => (/* binding */ isCommitStale)
+/* harmony export */   Zf: () => (/* binding */ staleCommit),
+/* harmony export */   o0: () => (/* binding */ adviseIfSquashed),
+/* harmony export */   r3: () => (/* binding */ isCommitStale)
 /* harmony export */ });
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
@@ -16971,9 +17016,12 @@ var installation = __webpack_require__(32014);
 var role = __webpack_require__(98258);
 // EXTERNAL MODULE: ./lib/state/upgrade/progress.js
 var progress = __webpack_require__(27611);
+// EXTERNAL MODULE: ./lib/text/code-spans.js
+var code_spans = __webpack_require__(20698);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/lost-quorum.js
 var lost_quorum = __webpack_require__(57305);
 ;// CONCATENATED MODULE: ./lib/diagnosis/host/service.js
+
 
 
 
@@ -16996,14 +17044,15 @@ const stopped = (_facts, host) => {
     return (0,finding/* finding */.gk)(cause, 'To start it, run:', (0,host_commands/* startService */.iL)(host, role));
 };
 const crashLooping = (facts, host) => {
-    const { name } = host;
+    const { name, exitLine } = host;
     if (!host.keepsExiting)
         return null;
-    const ifDamaged = mayRejoin(host)
-        ? `. If the log shows a damaged datastore, run ${(0,remedy/* quoteCommands */.PH)((0,remedy/* rejoin */.AH)(name))}. To read the log`
-        : '';
+    const ifDamaged = mayRejoin(host) ? `. If the log shows a damaged datastore, run ${(0,remedy/* quoteCommands */.PH)((0,remedy/* rejoin */.AH)(name))}` : '';
     const hint = (0,progress/* listTriedReleases */.JG)(facts, host).length > 0 ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(facts, [host], host.host.role);
-    return referToLog(host, `k3s keeps exiting on ${name}.`, `${hint}Fix the error in its log${ifDamaged}:`);
+    const cause = `k3s keeps exiting on ${name}.`;
+    if (exitLine === null)
+        return referToLog(host, cause, `${hint}Fix the error in its log${ifDamaged && `${ifDamaged}. To read the log`}:`);
+    return referToLog(host, `${cause} It ${(0,code_spans/* quoteLogLine */.zH)(exitLine)}.`, `Fix the cause${ifDamaged}. ${hint}${host_commands/* FOR_MORE_LOG */.Fo}`);
 };
 const starting = (_facts, host) => {
     const { name, role, nodeName } = host.host;
@@ -17295,7 +17344,7 @@ const CLUSTER_DETECTORS = {
     'kubectl-failed': unknown_state/* kubectlFailed */.kT,
     'second-cluster': secondCluster,
     'slow-api': unknown_state/* slowApi */.wB,
-    'stale-commit': stale_commit/* staleCommit */.Z,
+    'stale-commit': stale_commit/* staleCommit */.Zf,
     'members-untrusted': unknown_state/* membersUntrusted */.un,
     'nodes-unknown': unknown_state/* nodesUnknown */.Ge,
     'ghost-member': unlisted/* ghostMembers */.LM,
@@ -17354,10 +17403,10 @@ function detectAllInCluster(rows, facts) {
 /* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
 /* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55988);
 /* harmony import */ var _text_quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96252);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61042);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61042);
 /* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38044);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(988);
-/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(86968);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(988);
+/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(86968);
 
 
 
@@ -17375,7 +17424,7 @@ function describeTakenOut({ state }, { name, node }) {
         return `${name} is taken out`;
     if (seconds < 60)
         return `${name} was taken out just now`;
-    return `${name} was taken out ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_8__/* .formatAge */ .nV)(seconds)} ago`;
+    return `${name} was taken out ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_6__/* .formatAge */ .nV)(seconds)} ago`;
 }
 const offlineForMaintenance = (facts, host) => {
     if ((0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out')
@@ -17385,7 +17434,7 @@ const offlineForMaintenance = (facts, host) => {
     const mayBeLost = !host.answersSsh || (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, host);
     if (!mayBeLost)
         return { cause, fix };
-    return { cause, fix: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)(fix, ...((0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseIfLost */ .sb)(facts, host).remedy.fallback ?? [])) };
+    return { cause, fix: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)(fix, ...((0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseIfLost */ .sb)(facts, host).remedy.fallback ?? [])) };
 };
 function describeDown(host) {
     if (!host.answersSsh)
@@ -17403,8 +17452,8 @@ function explainTakenOut(facts, host) {
     const cause = `${describeTakenOut(facts, host)}.`;
     const lead = 'To return it to service, run';
     if (facts.state.desired.cluster.isEnabled !== true)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, `${lead} ${(0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWords */ .AD)('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`);
-    return offlineForMaintenance(facts, host) ?? (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, `${lead}:`, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .uncordon */ .Jz)(host.name));
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `${lead} ${(0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWords */ .AD)('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`);
+    return offlineForMaintenance(facts, host) ?? (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `${lead}:`, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .uncordon */ .Jz)(host.name));
 }
 const takenOutNodes = (facts) => (0,_state_drain_js__WEBPACK_IMPORTED_MODULE_2__/* .listTakenOutHosts */ .n)(facts)
     .filter((host) => host.desiredRole !== 'nobody' && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out')
@@ -17459,11 +17508,11 @@ function findingToNotice(code, found) {
 /* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3401);
 /* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55988);
 /* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(73165);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69549);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74189);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69549);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74189);
 /* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38044);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(988);
-/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(86968);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(988);
+/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(86968);
 
 
 
@@ -17481,7 +17530,7 @@ function describeUnreachable(name, { answersSsh, sshOutput, message, fix }) {
         return `${name} does not answer SSH (${sshOutput}).`;
     if (fix !== undefined)
         return message.replace(` ${fix}`, '');
-    return answersSsh ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(message) : `${name} does not answer SSH. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(message)}`;
+    return answersSsh ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(message) : `${name} does not answer SSH. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(message)}`;
 }
 function connectionFixOf({ name, observation }) {
     if (observation?.kind !== 'unreachable' || observation.fix === undefined)
@@ -17498,18 +17547,18 @@ const unreachable = (facts, host) => {
     const { observation, name } = host;
     if (observation?.kind === 'reached')
         return null;
-    const error = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(observation?.message ?? `${name} was not contacted`);
+    const error = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(observation?.message ?? `${name} was not contacted`);
     const cause = observation === null ? error : describeUnreachable(name, observation);
     if ((0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_6__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeferred */ .uF)(facts, host) && !(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .isBeingTurnedOff */ .Fh)(facts))
         return explainFormerServer(host, cause);
     if (host.entry.addressTakenBy !== undefined)
-        return { cause: `${name} cannot be contacted. ${error}`, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseIfLost */ .sb)(facts, host) };
+        return { cause: `${name} cannot be contacted. ${error}`, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseIfLost */ .sb)(facts, host) };
     if (host.answersSsh)
         return { cause, fix: adviseFixingError(facts, host) };
     if (isLeftOutOfRecovery(facts, host))
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `Keep ${name} powered off until the recovery has finished.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .powerOff */ .DI)(host));
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, `Keep ${name} powered off until the recovery has finished.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .powerOff */ .DI)(host));
     if (host.host.connectionProblem !== null)
-        return { cause: error, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseIfLost */ .sb)(facts, host) };
+        return { cause: error, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseIfLost */ .sb)(facts, host) };
     return { cause, fix: adviseWaking(facts, host) };
 };
 function explainFormerServer(host, error) {
@@ -17533,7 +17582,7 @@ function isLeftOutOfRecovery({ members }, { name, desiredRole, member }) {
 function adviseWaking(facts, host) {
     if (awaitsPromotion(facts, host))
         return advisePromotion(host, 'stays off', 'wake or reconnect it');
-    const ifLost = (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseIfLost */ .sb)(facts, host);
+    const ifLost = (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseIfLost */ .sb)(facts, host);
     const address = host.node?.ready === false ? '' : ', or correct its ansible_host or ansible_port';
     const fix = connectionFixOf(host);
     const repair = fix === null ? `Wake or reconnect ${host.name}${address}, then` : `${fix} Then`;
@@ -17557,32 +17606,32 @@ const engineDown = (_facts, { name, host, current }) => {
     const productSuffix = product === null || product === 'Docker Engine' ? '' : ` (${product})`;
     const fault = state === 'hung' ? 'is hung: it accepts connections, but does not reply' : 'is stopped';
     const engine = `The Docker engine on ${name}${productSuffix}`;
-    const ifStarting = `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(`${engine} is starting or hung: ${error}`)} First give it two minutes to start.`;
+    const ifStarting = `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(`${engine} is starting or hung: ${error}`)} First give it two minutes to start.`;
     const cause = error === undefined ? `${engine} ${fault}.` : ifStarting;
     const restart = error === undefined ? 'Restart' : 'If the error lasts, restart';
     const fix = state === 'hung' ? `${restart} Docker there, which also restarts k3s` : 'Start Docker there';
     if (command === null)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `${fix}, then run this again.`);
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, `${fix}, then run this again.`);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
 };
 const takenDown = (_facts, host) => {
-    const start = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_7__/* .chooseActionForMissingContainer */ .Yy)(host);
+    const start = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .chooseActionForMissingContainer */ .Yy)(host);
     if (start === null)
         return null;
     const cause = `${host.name} has no k3s container, as after "docker compose down".`;
     if (start.kind === 'declare')
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, "It has a server's datastore. Declare it as a server again, and run:", start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, "It has a server's datastore. Declare it as a server again, and run:", start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
     if (start.kind === 'start')
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To start it, run:', start);
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'Starting k3s there is not safe. To create a stopped container and get the next step, run:', start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, 'To start it, run:', start);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, 'Starting k3s there is not safe. To create a stopped container and get the next step, run:', start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
 };
 function explainFailedInspection({ name, current }, why) {
-    const cause = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(`${name} could not be inspected: ${why}`);
+    const cause = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(`${name} could not be inspected: ${why}`);
     if (current?.obstacle != null && current.obstacle !== why)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, current.obstacle);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, current.obstacle);
     if (/permission denied|not permitted/i.test(why))
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'Give the SSH user the missing permission, or set ansible_become: true.');
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'When that is fixed, run this again.');
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, 'Give the SSH user the missing permission, or set ansible_become: true.');
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, 'When that is fixed, run this again.');
 }
 const servicesUnknown = (_facts, host) => host.current?.services.kind === 'unknown' ? explainFailedInspection(host, host.current.services.why) : null;
 const datastoreUnknown = (_facts, host) => {
@@ -17591,7 +17640,7 @@ const datastoreUnknown = (_facts, host) => {
         return null;
     return explainFailedInspection(host, unknownState);
 };
-const obstacle = (_facts, { name, current }) => current?.obstacle == null ? null : (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(`${name} cannot be changed.`, current.obstacle);
+const obstacle = (_facts, { name, current }) => current?.obstacle == null ? null : (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(`${name} cannot be changed.`, current.obstacle);
 const downWithObstacle = (facts, host) => (facts.isAdopted && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .isDeadVoter */ .nu)(facts, host)) || (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDownWithoutMember */ .p_)(facts, host) ? obstacle(facts, host) : null;
 
 
@@ -18139,10 +18188,10 @@ function addAlternative(repair, alternative) {
 /* harmony export */   N: () => (/* binding */ describeTolerance)
 /* harmony export */ });
 /* harmony import */ var _state_etcd_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(82304);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69549);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(61042);
-/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43451);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69549);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61042);
+/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43451);
 
 
 
@@ -18160,7 +18209,7 @@ function summarizeFailedVoters(facts) {
     const theyAre = failed.length === 1 ? 'it is' : 'they are';
     const lead = down === failed.length ? 'The cluster' : `If ${theyAre} down, the cluster`;
     const sentences = [...failed.map(({ text }) => text), `${lead} ${describeTolerance(tolerated - failed.length)}.`];
-    return { names: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOf */ .eZ)(failed), down, hasQuorum: down <= tolerated, text: sentences.join(' ') };
+    return { names: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(failed), down, hasQuorum: down <= tolerated, text: sentences.join(' ') };
 }
 function checkVoter(facts, member) {
     const { members, state } = facts;
@@ -18170,7 +18219,7 @@ function checkVoter(facts, member) {
     if (works)
         return null;
     const name = host?.name ?? member.nodeName ?? member.name;
-    const lead = host?.isTakenOut ? `The server ${(0,_drain_js__WEBPACK_IMPORTED_MODULE_1__/* .describeTakenOut */ .XJ)(facts, host)}, and` : `The server ${name}`;
+    const lead = host?.isTakenOut ? `The server ${(0,_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTakenOut */ .XJ)(facts, host)}, and` : `The server ${name}`;
     const doubt = host === undefined || node?.ready === false ? null : describeDoubt(facts, host);
     if (doubt === null)
         return { name, isKnownDown: true, text: `${lead} ${describeDown(node, state.observed.time)}.` };
@@ -18190,14 +18239,14 @@ function describeDoubt({ state }, host) {
 }
 function describeDown(node, now = Number.NaN) {
     const seconds = (now - Date.parse(node?.notReadySince ?? '')) / 1000;
-    return seconds >= 60 ? `has been down for ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)(seconds)}` : 'is down';
+    return seconds >= 60 ? `has been down for ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(seconds)}` : 'is down';
 }
 function describeTolerance(failures) {
     if (failures < 0)
         return 'has lost quorum';
     if (failures === 0)
         return 'has no fault tolerance left';
-    return `tolerates ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(failures, 'more server failure')}`;
+    return `tolerates ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(failures, 'more server failure')}`;
 }
 
 
@@ -18768,15 +18817,17 @@ function adviseListingAllServers() {
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(26884);
 /* harmony import */ var _state_etcd_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82304);
 /* harmony import */ var _state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95234);
-/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(11747);
+/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(11747);
 /* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(41165);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(69549);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74189);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(38044);
-/* harmony import */ var _advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(66194);
-/* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(594);
+/* harmony import */ var _text_code_spans_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(20698);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69549);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(74189);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(38044);
+/* harmony import */ var _advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(66194);
+/* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(594);
+
 
 
 
@@ -18798,34 +18849,41 @@ function adviseLostQuorum(facts, evidence) {
     const crashing = listVotersWithFault('crashing', facts, evidence);
     const faults = [];
     if (damaged.length > 0)
-        faults.push(`The etcd database is damaged on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(damaged)}.`);
+        faults.push(`The etcd database is damaged on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(damaged)}.`);
     if (crashing.length > 0)
-        faults.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(crashing)}.`);
+        faults.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(crashing)}.`);
+    for (const { name, exitLine } of crashing.slice(0, 3))
+        if (exitLine !== null)
+            faults.push(`${name} ${(0,_text_code_spans_js__WEBPACK_IMPORTED_MODULE_14__/* .quoteLogLine */ .zH)(exitLine)}.`);
     const fix = chooseFix(facts, evidence, crashing);
     const advice = { ...fix, text: [...faults, suggestFailedUpgrade(facts, crashing) + fix.text].join(' ') };
     const { certain, possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
     const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
-    return mayBeSqlite ? (0,_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_10__/* .addStaleIdentityAdvice */ .d)(facts, advice) : advice;
+    return mayBeSqlite ? (0,_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .addStaleIdentityAdvice */ .d)(facts, advice) : advice;
 }
 function chooseFix(facts, evidence, crashing) {
     const { possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
     const unreachable = possible.filter((host) => host.current === null);
-    const running = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerFault */ .tZ)(host, evidence) === 'damaged');
-    const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_11__/* .adviseRebuild */ .s)(facts, evidence);
+    const running = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_15__/* .findServerFault */ .tZ)(host, evidence) === 'damaged');
+    const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_12__/* .adviseRebuild */ .s)(facts, evidence);
     const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
     if (crashing.some((host) => isOnlyServer(facts, host))) {
-        const text = `Only if its datastore is at fault, rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message} Fix the error in the k3s log:`;
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6)), ...outage.lastResort);
+        const text = `Only if its datastore is at fault, rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message} ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .capitalize */ .ZH)(describeCrashFix(crashing))}`;
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_10__/* .readLog */ .x6)), ...outage.lastResort);
     }
     if (running.length === 0)
         return adviseWithoutMajority(outage);
     const mayLackVoters = unreachable.length > 0 && running.length < (0,_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_5__/* .quorumOf */ .N)(possible.length);
     if (mayLackVoters && !hasManagedHost(facts))
         return adviseReconnectBeforeAdoption(outage);
-    const faultless = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerFault */ .tZ)(host, evidence) !== null);
+    const faultless = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_15__/* .findServerFault */ .tZ)(host, evidence) !== null);
     if (running.length > 1 && faultless.length === 0)
         return adviseFixingCrashes(outage, crashing);
     return adviseCheckingPeers(outage, mayLackVoters);
+}
+function describeCrashFix(crashing) {
+    const isQuoted = crashing.every(({ exitLine }) => exitLine !== null);
+    return isQuoted ? `fix the cause. ${_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_10__/* .FOR_MORE_LOG */ .Fo}` : 'fix the error in the k3s log:';
 }
 function isOnlyServer(facts, host) {
     if (!host.hasRecordedDatastore)
@@ -18839,29 +18897,29 @@ function suggestFailedUpgrade(facts, hosts, role = 'server') {
     const server = hosts.find((host) => host === (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findOnlyServer */ .zg)(facts) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isLaterPatchDeclared */ .Do)(host));
     const suspect = server ? `its present release, ${server.current?.installedRelease}` : 'a new k3s release';
     const forward = server ? `install the declared release with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}, or ` : '';
-    return `If that began with ${suspect}, ${forward}put one back that works on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(hosts)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
+    return `If that began with ${suspect}, ${forward}put one back that works on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(hosts)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
 }
 function listLastResort(unreachable, rebuild) {
     if (unreachable.length === 0)
         return rebuild.shown;
     const forced = rebuild.shown.map((action) => action.kind === 'recover' ? { ...action, forceUnreachable: true } : action);
-    return [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .powerOff */ .DI), ...forced];
+    return [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_16__/* .powerOff */ .DI), ...forced];
 }
 function adviseWithoutMajority({ unreachable, rebuild, lastResort }) {
     if (unreachable.length === 0)
         return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
-    const reach = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_15__/* .capitalize */ .ZH)(describeHowToReach(unreachable));
+    const reach = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .capitalize */ .ZH)(describeHowToReach(unreachable));
     const them = unreachable.length === 1 ? 'it' : 'them';
     const text = `${reach}. Only if that is impossible, keep ${them} powered off and add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .flagOf */ .iP)('force-unreachable')} ` +
         `to rebuild the control plane ${rebuild.text}`;
-    return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), fallback: lastResort } };
+    return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_16__/* .reconnect */ .M6), fallback: lastResort } };
 }
 function adviseReconnectBeforeAdoption({ unreachable, running, rebuild, lastResort }) {
-    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6);
+    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_10__/* .readLog */ .x6);
     const text = `If you can, first ${describeHowToReach(unreachable)} and run this again: ` +
         `no host has recorded which datastore is the cluster's. ${describeLastResort(rebuild)} ` +
         'Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
-    const actions = [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ];
+    const actions = [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_16__/* .reconnect */ .M6), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ];
     return { text, shown: logs, remedy: { actions, fallback: [...logs, ...lastResort] } };
 }
 function adviseFixingCrashes(outage, crashing) {
@@ -18877,36 +18935,36 @@ function adviseFixingCrashes(outage, crashing) {
         parts.push(`${describeHowToReach(unreachable)}, or`);
     if (!hasSurvivor)
         parts.push('check that TCP port 2380 is open between the servers, and');
-    parts.push('fix the error in the k3s log:');
-    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(parts.join(' '), ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6));
+    parts.push(describeCrashFix(crashing));
+    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(parts.join(' '), ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_16__/* .reconnect */ .M6), ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_10__/* .readLog */ .x6));
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)(advice, ...lastResort);
 }
 function adviseCheckingPeers({ unreachable, running, rebuild, lastResort }, mayLackVoters) {
-    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .readLog */ .x6);
+    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_10__/* .readLog */ .x6);
     const check = 'Check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
     if (!mayLackVoters) {
         const ifMoved = `If the servers' addresses have changed, restore them, or rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message}`;
         const text = `If servers were deleted from the inventory during the outage, put them back. ${ifMoved} ${check}`;
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...logs), ...lastResort);
     }
-    const bringBack = `Bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(unreachable)}, which may still be in etcd whatever the inventory declares.`;
+    const bringBack = `Bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(unreachable)}, which may still be in etcd whatever the inventory declares.`;
     const text = `${describeLastResort(rebuild)} ${bringBack} ${check}`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), ...logs), ...lastResort);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_16__/* .reconnect */ .M6), ...logs), ...lastResort);
 }
 function describeLastResort(rebuild) {
     return `Only if a majority is permanently lost, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...rebuild.shown)}.`;
 }
 function listVotersWithFault(fault, facts, evidence) {
-    return (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts).certain.filter((host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerFault */ .tZ)(host, evidence) === fault);
+    return (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts).certain.filter((host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_15__/* .findServerFault */ .tZ)(host, evidence) === fault);
 }
 function describeHowToReach(hosts) {
     const silent = hosts.filter((host) => !host.answersSsh);
     const answering = hosts.filter((host) => host.answersSsh);
     const clauses = [];
     if (silent.length > 0)
-        clauses.push(`wake or reconnect ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(silent)}`);
+        clauses.push(`wake or reconnect ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(silent)}`);
     if (answering.length > 0)
-        clauses.push(`fix the error reported for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .listOf */ .c3)(answering)}`);
+        clauses.push(`fix the error reported for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(answering)}`);
     return clauses.join(' and ');
 }
 function hasManagedHost({ hosts }) {
@@ -19370,8 +19428,8 @@ function describePendingWork(facts, notes) {
     for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
         if (work === undefined)
             continue;
-        const names = new Set(group.flatMap(({ hosts }) => hosts));
-        sentences.push(`${work} on ${[...names].join(', ')}.`);
+        const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
+        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)(names)}.`);
     }
     return sentences;
 }
@@ -26828,7 +26886,7 @@ function isExpression(value) {
 
 /***/ }),
 
-/***/ 55617:
+/***/ 31479:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -26838,6 +26896,7 @@ __webpack_require__.d(__webpack_exports__, {
   yX: () => (/* binding */ publishFailure),
   S3: () => (/* binding */ publishReport),
   aA: () => (/* binding */ publishSkipped),
+  wQ: () => (/* binding */ renderComment),
   yi: () => (/* binding */ renderIssue)
 });
 
@@ -26890,7 +26949,7 @@ function omitExplanations(text) {
         .toReversed();
 }
 function isBalanced(text) {
-    return !/["(]/.test(text.replace(/"[^"]*"|\([^()]*\)/g, ''));
+    return !/["(`]/.test(text.replace(new RegExp(text_sentences/* ENCLOSED */._T, 'g'), ''));
 }
 function countHosts(text, hosts) {
     return text.replace(LIST, (list, more) => {
@@ -27013,6 +27072,31 @@ function buildLogEnding(report) {
         : (0,block/* textBlocks */.IH)([(0,report_document/* formatTitle */.Ef)(report)]);
 }
 
+;// CONCATENATED MODULE: ./lib/report/omit-title.js
+
+
+function omitTitle(blocks, title) {
+    const [opening, ...others] = blocks;
+    if (opening?.kind !== 'text')
+        return blocks;
+    const lines = opening.lines.map((line) => omitFromLine(line, title));
+    const kept = lines.filter((line, index) => line !== '' || (index === 0 && opening.hasHeadline));
+    return kept.some((line) => line !== '') ? [{ ...opening, lines: kept }, ...others] : others;
+}
+function omitFromLine(line, title) {
+    const text = typeof line === 'string' ? line : (0,block/* prefixLabel */.xY)(line, line.text);
+    const sentences = (0,text_sentences/* splitSentences */.PC)(text);
+    const isInTitle = (each) => ['. ', ': '].some((mark) => `. ${title}`.includes(mark + (0,text_sentences/* sentence */.em)(each)));
+    const first = sentences.findIndex((each) => !isInTitle(each));
+    if (first === 0)
+        return line;
+    const rest = first < 0 ? '' : sentences.slice(first).join(' ');
+    if (typeof line === 'string')
+        return rest;
+    const { label: _, ...item } = line;
+    return { ...item, text: rest };
+}
+
 // EXTERNAL MODULE: ./lib/report/verdict.js
 var report_verdict = __webpack_require__(60975);
 // EXTERNAL MODULE: ./lib/github/logger.js
@@ -27099,10 +27183,12 @@ var reviewed_plan = __webpack_require__(82003);
 
 
 
+
 const HEADING_BYTES = 100;
 function checkRunOutput(report, docs) {
-    const summary = (0,formats_markdown/* toMarkdown */.l6)((0,report_document/* buildDocument */.a7)(report), formats_markdown/* LIMITS */.b1.checkRun, docs, sourceOf(report));
-    const output = { title: titleOf(report), summary };
+    const title = titleOf(report);
+    const summary = (0,formats_markdown/* toMarkdown */.l6)(omitTitle((0,report_document/* buildDocument */.a7)(report), title), formats_markdown/* LIMITS */.b1.checkRun, docs, sourceOf(report));
+    const output = { title, summary };
     const text = (0,lost_runs/* markProgress */.Jj)(report);
     return text === null ? output : { ...output, text };
 }
@@ -27180,17 +27266,19 @@ function logBlocks(blocks, { terminal, logger }) {
     else
         logger.info(text);
 }
-function renderIssue(report, docs, closing = []) {
-    const blocks = [...(0,report_document/* buildDocument */.a7)(report), ...(0,block/* textBlocks */.IH)(closing)];
-    return { title: titleOf(report), body: (0,formats_markdown/* toMarkdown */.l6)(blocks, formats_markdown/* LIMITS */.b1.issue, docs, sourceOf(report)) };
+function renderComment(report, docs) {
+    return (0,formats_markdown/* toMarkdown */.l6)((0,report_document/* buildDocument */.a7)(report), formats_markdown/* LIMITS */.b1.issue, docs, sourceOf(report));
+}
+function renderIssue(report, docs, closing) {
+    const title = titleOf(report);
+    const blocks = omitTitle([...(0,report_document/* buildDocument */.a7)(report), ...(0,block/* textBlocks */.IH)(closing)], title);
+    return { title, body: (0,formats_markdown/* toMarkdown */.l6)(blocks, formats_markdown/* LIMITS */.b1.issue, docs, sourceOf(report)) };
 }
 async function publishFailure({ cause, fix }, destinations) {
     const { checkRun, logger, docs } = destinations;
     const blocks = [{ kind: 'text', lines: [cause, ...(fix === null ? [] : [fix])] }];
-    const output = {
-        title: fitTitle((0,text_sentences/* firstSentence */.qi)(cause)),
-        summary: (0,formats_markdown/* toMarkdown */.l6)(blocks, formats_markdown/* LIMITS */.b1.checkRun, docs),
-    };
+    const title = fitTitle((0,text_sentences/* firstSentence */.qi)(cause));
+    const output = { title, summary: (0,formats_markdown/* toMarkdown */.l6)(omitTitle(blocks, title), formats_markdown/* LIMITS */.b1.checkRun, docs) };
     await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
     const outputs = {
         ...EMPTY_OUTPUTS,
@@ -27609,9 +27697,9 @@ const AGENT_PODS = 'agent/fleet-role-agent-pods';
 
 const MAX_LINES = 5;
 const KINDS = [
-    /fleet-role: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
+    /fleet-role: |Shutdown request received: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
     /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
-    /level=error|^ERRO/,
+    /(?:level=error|^ERRO)(?!.*runtime core not ready)/,
     /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
     /^E\d{4} |"level":"error"/,
     /^(?:level=info msg="|INFO\S* )Waiting [^:"]*: /,
@@ -28370,8 +28458,8 @@ function shellFailure(output) {
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69549);
-/* harmony import */ var _remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13473);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
+/* harmony import */ var _remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13473);
 
 
 
@@ -28379,7 +28467,7 @@ function shellFailure(output) {
 function unreachable(cause, fix) {
     if (fix === undefined)
         return { kind: 'unreachable', message: cause };
-    return { kind: 'unreachable', message: `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .sentence */ .em)(cause)} ${fix}`, fix };
+    return { kind: 'unreachable', message: `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(cause)} ${fix}`, fix };
 }
 function answered(failure) {
     return { ...failure, answersSsh: true };
@@ -28497,7 +28585,7 @@ function hostKeyFailure(log, line, usesUserSshConfig) {
     };
 }
 function oneLine(text) {
-    const line = (0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__/* .redactSecrets */ .fp)(text)
+    const line = (0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_3__/* .redactSecrets */ .fp)(text)
         .replace(/[\p{C}\p{Z}]+/gu, ' ')
         .trim();
     return line.length > 600 ? `…${line.slice(-600)}` : line;
@@ -33586,6 +33674,8 @@ function assumeServiceState(role, runningRole, declaredRole) {
 
 // EXTERNAL MODULE: ./lib/plan/next-apply/plan-next-apply.js + 1 modules
 var plan_next_apply = __webpack_require__(33355);
+// EXTERNAL MODULE: ./lib/plan/next-apply/possible-restarts.js
+var possible_restarts = __webpack_require__(45986);
 // EXTERNAL MODULE: ./lib/plan/next-steps.js + 11 modules
 var next_steps = __webpack_require__(8456);
 // EXTERNAL MODULE: ./lib/plan/notes/join-urls.js
@@ -33793,13 +33883,18 @@ function describeWhenReachable({ answersSsh }) {
 }
 function describeSkippedAgent(facts, host, observation) {
     const when = describeWhenReachable(host);
-    let work = 'The inventory asks for no change there.';
+    const sentences = [describeErrorAndFix(host, observation), 'The agent is skipped.'];
     if ((0,deferred_work/* hasDeferredWork */.zd)(facts, host))
-        work = `Its guards or join URL still have to be updated: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} ${when}.`;
-    else if ((0,progress/* runsOlderVersion */.BE)(host))
-        work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${(0,option_names/* commandFor */.Fw)((0,progress/* upgradesOnApply */.$c)(facts) ? 'apply' : 'upgrade')} ${when}.`;
-    const rollout = facts.state.intent.rollout ? ` Repeat the rollout ${when}.` : '';
-    return `${describeErrorAndFix(host, observation)} The agent is skipped. ${work}${rollout}`;
+        sentences.push(`Its guards or join URL still have to be updated: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} ${when}.`);
+    if ((0,progress/* runsOlderVersion */.BE)(host)) {
+        const release = `k3s ${host.host.k3sVersion?.text}`;
+        const byHand = `It still has to be upgraded to ${release}: run ${(0,option_names/* commandFor */.Fw)('upgrade')} ${when}.`;
+        const isAutomatic = (0,progress/* upgradesOnApply */.$c)(facts) && !(0,progress/* isHalted */.xx)(facts, host.declaredVersion);
+        sentences.push(isAutomatic ? `The first apply that reaches it restarts it with ${release}.` : byHand);
+    }
+    if (facts.state.intent.rollout)
+        sentences.push(`Repeat the rollout ${when}.`);
+    return sentences.join(' ');
 }
 function unreachedRemovalNote({ state }, host) {
     const isForgotten = state.intent.forceUnreachable || host.entry.addressTakenBy;
@@ -33891,7 +33986,7 @@ function computePurpose(facts, changes, steps) {
     }
 }
 function maintenanceGoal(facts, request, steps) {
-    const versions = steps.flatMap((step) => ('version' in step && step.version ? [step.version] : []));
+    const versions = steps.flatMap((step) => 'version' in step && step.version && !step.isRollback ? [step.version] : []);
     const hosts = (0,step_properties/* listHostsOfSelectedSteps */.dv)(steps, [step_properties/* stopsService */.Zm]);
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     return {
@@ -34087,6 +34182,7 @@ var simulate_run = __webpack_require__(19359);
 
 
 
+
 function makePlan(input, intent, observed) {
     const { desired, baseCommit: base } = input;
     const cluster = input.preview ? { ...desired.cluster, isEnabled: false } : desired.cluster;
@@ -34106,6 +34202,9 @@ function makePlan(input, intent, observed) {
     const forgets = forgottenHosts.length > 0 && !(0,run_kind/* isNodeOperation */.os)(intent) && (0,next_steps/* isConverged */.M)(end) && (0,plan/* unguardedServers */.Qs)(end).length === 0;
     const adopts = !isOffline && (0,run_kind/* runOf */.ng)(state).kind === 'apply' && facts.isKnownUnadopted && !input.preview;
     const adoptionAwaits = adopts ? (0,plan/* unguardedServers */.Qs)(end) : [];
+    const refusals = (0,restore_quorum/* endsOutage */.y)(facts, steps, refused) ? [] : (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(end, refused);
+    const advisesApply = ((0,run_kind/* isNodeOperation */.os)(intent) || rejoinHost !== undefined) &&
+        refusals.some(({ remedy }) => remedy?.actions.some(({ kind }) => kind === 'apply'));
     return {
         cluster: (0,running_versions/* withRunningVersions */.j)((0,playbook_effects/* withoutRolloutAdvice */.IN)({ ...cluster, warnings }, rollout), facts),
         preview: input.preview && steps.length > 0,
@@ -34115,7 +34214,8 @@ function makePlan(input, intent, observed) {
         ...(forgets && { forgottenHosts }),
         base,
         ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),
-        refusals: (0,restore_quorum/* endsOutage */.y)(facts, steps, refused) ? [] : (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(end, refused),
+        refusals,
+        mayRestart: advisesApply && !isOffline ? (0,possible_restarts/* listPossibleRestarts */.O)(end) : [],
         notes: notes.filter((note) => !refused.some((refusal) => isSameCondition(note, refusal))),
         preflight: isOffline ? { ran: false, results: (0,evaluate/* decideOutcomes */.M)(scope, (0,client_endpoints/* checkClientEndpoints */.O)(scope)) } : check/* NOT_RUN */.OG,
     };
@@ -34485,6 +34585,58 @@ function findChangeSituation(input, scope, isLocked) {
         return explainNotApplied(change, scope);
     const isDone = change.halfChanged.length === 0 && scope.steps.every(({ action }) => PASSIVE_ACTIONS.includes(action));
     return isDone && (0,plan/* unguardedServers */.Qs)(scope.facts.state).length > 0 ? null : explainInterrupted(change, scope);
+}
+
+
+/***/ }),
+
+/***/ 45986:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   O: () => (/* binding */ listPossibleRestarts)
+/* harmony export */ });
+/* harmony import */ var _fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66318);
+/* harmony import */ var _state_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51077);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _outline_impact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(46238);
+/* harmony import */ var _simulate_run_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19359);
+/* harmony import */ var _plan_next_apply_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(33355);
+
+
+
+
+
+
+
+function listPossibleRestarts(current) {
+    const { cluster } = current.desired;
+    if (!cluster.valid || cluster.isEnabled !== true)
+        return [];
+    const plain = (0,_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_5__/* .asPlainApply */ .nH)(current);
+    const facts = new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({
+        ...plain,
+        intent: { ...plain.intent, skipsRollout: current.intent.skipsRollout === true },
+    });
+    const { steps } = (0,_simulate_run_js__WEBPACK_IMPORTED_MODULE_4__/* .planSteps */ .Dv)(facts.state);
+    if (!facts.members.isApiUp)
+        return steps.length > 0 ? (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(cluster.hosts) : [];
+    const { restarted, stopped } = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_3__/* .computeImpact */ .cT)(facts, steps);
+    const mayRestart = (host) => {
+        const runsOtherRole = host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
+        if (runsOtherRole || restarted.includes(host.name) || stopped.includes(host.name))
+            return true;
+        return (0,_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(cluster) && mayBeUpgraded(facts, host, steps.length > 0);
+    };
+    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
+}
+function mayBeUpgraded(facts, host, hasSteps) {
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade))
+        return false;
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, host.declaredVersion) && !hasSteps && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .continuesOnApply */ .mq)(facts))
+        return false;
+    return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) || host === (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts) || (host.node === null && host.isProvisioned);
 }
 
 
@@ -35678,7 +35830,7 @@ function assumedJoinNotes(facts, steps) {
     const cause = `${(0,_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .joinVariablesOf */ .p5)(host).address} ${(0,_fleet_topology_assumptions_js__WEBPACK_IMPORTED_MODULE_0__/* .setsEndpoint */ .dG)(host) ? 'cannot be read' : 'is not in the inventory'}`;
     const outcome = base?.isEnabled === false ? '' : ' If nodes use a working virtual address, it is kept.';
     const message = `The join address ${host.joinUrl} is assumed, because ${cause}.${outcome}`;
-    return [{ code: 'join-url', message, hosts: [] }];
+    return [{ code: 'join-url', message, hosts: [], isBackground: true }];
 }
 
 
@@ -37148,22 +37300,22 @@ function runFirstStage(stages, refusedAtEnd) {
 /* harmony export */   x: () => (/* binding */ checkAccess)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38044);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(60217);
-/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26148);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69549);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(60217);
+/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26148);
 
 
 
 
 function checkAccess(facts, host) {
     if (host.observation?.kind === 'unreachable')
-        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseReset */ .wV)('unreachable', [host], (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(host.observation.message), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__/* .reconnect */ .M6)(host));
-    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .accessBlocker */ .fo)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .identityBlocker */ .l9)(facts, host);
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_2__/* .refuseReset */ .wV)('unreachable', [host], (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .sentence */ .em)(host.observation.message), (0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_3__/* .reconnect */ .M6)(host));
+    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .accessBlocker */ .fo)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .identityBlocker */ .l9)(facts, host);
     if (blocker !== null)
         return [blocker];
     if (host.runningRole === 'agent')
         return [];
-    const unknownDatastore = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .datastoreUnknownBlocker */ .aF)(facts, host);
+    const unknownDatastore = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .datastoreUnknownBlocker */ .aF)(facts, host);
     return unknownDatastore === null ? [] : [unknownDatastore];
 }
 function isWritable(host) {
@@ -37294,13 +37446,13 @@ function planMarkerRemoval(hosts) {
 /* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(11747);
 /* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41165);
 /* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(99180);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61042);
-/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(17457);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(58114);
-/* harmony import */ var _reset_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32622);
-/* harmony import */ var _rewind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(97860);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(54257);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(61042);
+/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17457);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(58114);
+/* harmony import */ var _reset_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32622);
+/* harmony import */ var _rewind_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(97860);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(54257);
 
 
 
@@ -37317,10 +37469,10 @@ function planMarkerRemoval(hosts) {
 function supersededNotes(facts) {
     if (facts.members.recoveries.isUnfinished)
         return [];
-    const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isSuperseded && host.member === 'none'));
+    const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isSuperseded && host.member === 'none'));
     if (hosts.length === 0)
         return [];
-    const message = `${(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_9__/* .describeSuperseded */ .Oy)(facts, hosts)} To fence such servers and set their datastores aside, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')}.`;
+    const message = `${(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_10__/* .describeSuperseded */ .Oy)(facts, hosts)} To fence such servers and set their datastores aside, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')}.`;
     return [{ code: 'superseded', message, hosts, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) }];
 }
 function recoveryNotes(facts, request) {
@@ -37329,7 +37481,7 @@ function recoveryNotes(facts, request) {
     if (survivor?.current == null || request.abandons)
         return [];
     const isReset = members.recoveries.lastReset?.id === request.id;
-    if (!isReset && (0,_reset_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkReset */ .m)(facts, survivor, request).length > 0)
+    if (!isReset && (0,_reset_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkReset */ .m)(facts, survivor, request).length > 0)
         return [];
     const notes = [];
     const oldServers = hosts.filter(({ name }) => members.recoveries.oldServers.has(name));
@@ -37337,19 +37489,19 @@ function recoveryNotes(facts, request) {
         notes.push({ code: 'data-loss', message: describeLoss(facts, survivor, request), hosts: [survivor.name] });
     }
     else if (oldServers.length > 0) {
-        const message = `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(oldServers)} still ${oldServers.length === 1 ? 'runs' : 'run'} the old cluster. Every write made there since the outage will be lost.`;
-        notes.push({ code: 'data-loss', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(oldServers) });
+        const message = `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(oldServers)} still ${oldServers.length === 1 ? 'runs' : 'run'} the old cluster. Every write made there since the outage will be lost.`;
+        notes.push({ code: 'data-loss', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(oldServers) });
     }
-    const unobservedServers = hosts.filter((host) => !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(host) && (0,_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .mayBeOldServer */ .Di)(request, host));
-    const unfenced = [...(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(unobservedServers), ...(0,_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .listUnlistedMembers */ ._v)(facts, survivor, request)];
+    const unobservedServers = hosts.filter((host) => !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(host) && (0,_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .mayBeOldServer */ .Di)(request, host));
+    const unfenced = [...(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(unobservedServers), ...(0,_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .listUnlistedMembers */ ._v)(facts, survivor, request)];
     if (unfenced.length > 0) {
         const message = `${unfenced.join(', ')} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off. If you repair one, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')} as soon as it boots.`;
         notes.push({ code: 'unfenced', message, hosts: unfenced });
     }
-    notes.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_8__/* .findDifferingFlags */ .vL)(facts, survivor));
-    const leftOut = hosts.filter((host) => !(0,_access_js__WEBPACK_IMPORTED_MODULE_5__/* .isWritable */ .n)(host) && !unobservedServers.includes(host));
+    notes.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .findDifferingFlags */ .vL)(facts, survivor));
+    const leftOut = hosts.filter((host) => !(0,_access_js__WEBPACK_IMPORTED_MODULE_6__/* .isWritable */ .n)(host) && !unobservedServers.includes(host));
     for (const host of leftOut) {
-        const cause = (0,_access_js__WEBPACK_IMPORTED_MODULE_5__/* .checkAccess */ .x)(facts, host)[0]?.message ?? 'k3s is not installed there.';
+        const cause = (0,_access_js__WEBPACK_IMPORTED_MODULE_6__/* .checkAccess */ .x)(facts, host)[0]?.message ?? 'k3s is not installed there.';
         const needsRestart = request.snapshot !== null && host.desiredRole === 'agent' && host.current === null;
         const next = needsRestart
             ? `Once it is back, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)({ kind: 'maintenance', mode: 'restart', host: host.name })}.`
@@ -37364,15 +37516,15 @@ function recoveryNotes(facts, request) {
 function describeLoss(facts, survivor, request) {
     const { snapshot, evidence } = request;
     const lastWrite = (host) => {
-        const modified = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .inspectionOf */ .Ms)(request, host)?.modified;
-        return modified == null ? 'an unknown time' : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_11__/* .formatTime */ .fU)(modified);
+        const modified = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .inspectionOf */ .Ms)(request, host)?.modified;
+        return modified == null ? 'an unknown time' : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTime */ .fU)(modified);
     };
     const isDamaged = ({ name }) => (0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_4__/* .hasDamagedDatabase */ .Zh)(evidence, name);
     const crashes = (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .isCrashingInRecovery */ .um)(host, evidence);
     const sentences = [];
     if (snapshot === null) {
         if (survivor.isSuperseded)
-            sentences.push((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_9__/* .describeSuperseded */ .Oy)(facts, [survivor.name]));
+            sentences.push((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_10__/* .describeSuperseded */ .Oy)(facts, [survivor.name]));
         const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${lastWrite(survivor)}.` : '';
         sentences.push(`Every write that did not reach ${survivor.name} will be lost.${written}`);
     }
@@ -37380,8 +37532,8 @@ function describeLoss(facts, survivor, request) {
         sentences.push(`Every change since the snapshot will be lost. It dates from ${lastWrite(survivor)}.`);
         sentences.push('The data in volumes is not restored.');
     }
-    if ((0,_rewind_js__WEBPACK_IMPORTED_MODULE_8__/* .isAboutToRewind */ .oR)(facts))
-        sentences.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_8__/* .describeDisruption */ .TT)(facts));
+    if ((0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .isAboutToRewind */ .oR)(facts))
+        sentences.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .describeDisruption */ .TT)(facts));
     if (request.rewinds)
         return sentences.join(' ');
     const otherServers = facts.hosts.filter((host) => host !== survivor && (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeServer */ .GC)(host) && host.hasEtcdDatastore && !host.isSuperseded);
@@ -37393,11 +37545,11 @@ function describeLoss(facts, survivor, request) {
     }
     const fixable = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__/* .runningMajority */ .D)(facts, isDamaged).filter(crashes);
     if (fixable.length > 0) {
-        sentences.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(fixable)}: first try to fix the error in the k3s log, which loses nothing.`);
+        sentences.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(fixable)}: first try to fix the error in the k3s log, which loses nothing.`);
     }
     const running = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__/* .runningMajority */ .D)(facts, (host) => isDamaged(host) || crashes(host));
     if (running.length > 1) {
-        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(running)} are a majority and are running: first check that they can reach each other on port 2380.`);
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(running)} are a majority and are running: first check that they can reach each other on port 2380.`);
     }
     return sentences.join(' ');
 }
@@ -38324,14 +38476,14 @@ function planStart(facts, survivor) {
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26884);
 /* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(11747);
 /* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(41165);
-/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(88313);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(88313);
 /* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(99180);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(69549);
-/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(17457);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(58114);
-/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(26148);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(54257);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69549);
+/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(17457);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(58114);
+/* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(26148);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(54257);
 
 
 
@@ -38353,20 +38505,20 @@ function planStart(facts, survivor) {
 const checkSurvivorAccess = (facts, survivor) => {
     const other = facts.hosts.find((host) => host !== survivor && host.hasEtcdDatastore);
     const hint = survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
-    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_10__/* .checkAccess */ .x)(facts, survivor), hint));
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_11__/* .checkAccess */ .x)(facts, survivor), hint));
 };
 const checkUsableServer = (facts, survivor, { snapshot }) => {
     const { name, current } = survivor;
-    const unusable = (cause, fix = 'Choose another server.') => (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
+    const unusable = (cause, fix = 'Choose another server.') => (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
     const orSnapshot = `Choose another server, or restore a snapshot with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
     if (survivor.isUp('agent') && survivor.isUp('server') && survivor.hasEtcdDatastore) {
         const text = `${name} runs an agent next to its server. Stop the agent, then run this again:`;
-        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
     }
     if (survivor.service('server')?.state === 'absent' || survivor.isUp('agent')) {
         return unusable(`${name} is not set up as a server.`);
     }
-    if (current !== null && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_14__/* .valueOr */ .dd)(current.tombstone, false)) {
+    if (current !== null && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_15__/* .valueOr */ .dd)(current.tombstone, false)) {
         return unusable(`${name} has an etcd tombstone: it was removed from the cluster, and its data is outdated.`);
     }
     const hasLostSqlite = (0,_diagnosis_outage_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_3__/* .findRecordedSqliteServer */ .l8)(facts) === survivor && !survivor.hasEtcdDatastore;
@@ -38379,7 +38531,7 @@ const checkUsableServer = (facts, survivor, { snapshot }) => {
             return unusable(`${name} has no etcd datastore.`, orSnapshot);
         const hasNewerData = (host) => host !== survivor && host.hasEtcdDatastore && !host.isSuperseded;
         if (survivor.isSuperseded && facts.hosts.some(hasNewerData)) {
-            return unusable((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
+            return unusable((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
         }
     }
     if (current?.hostsHeadscale) {
@@ -38406,12 +38558,12 @@ const checkSameCa = (facts, survivor, request) => {
     const trustedByOthers = others.flatMap((host) => authorities.get(host.name) ?? []);
     if (!differsFromAll(authorities.get(name), trustedByOthers))
         return [];
-    const cause = `${name} may belong to another cluster: the other nodes (${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .listOf */ .c3)(others)}) trust a different CA.`;
+    const cause = `${name} may belong to another cluster: the other nodes (${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .listOf */ .c3)(others)}) trust a different CA.`;
     const agents = others.filter((host) => host.runningRole === 'agent');
     if (agents.length === 0)
-        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
     const text = `${cause} ${CHECK_ADDRESS} If these agents joined a second cluster instead, stop them and recover. The recovery starts them again:`;
-    const sameCommand = { ...(0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
+    const sameCommand = { ...(0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
     const advice = (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .advise */ .TH)(text, ...agents.map((host) => (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(host, 'agent')), sameCommand));
     return [{ code: 'unusable-survivor', hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .inlineCommands */ .i5)(advice) }];
 };
@@ -38424,8 +38576,8 @@ function refuseForeignSurvivor(facts, survivor, text, mismatched) {
 }
 const checkSource = (facts, survivor, { snapshot, evidence }) => {
     const { name, current } = survivor;
-    const refuse = (code, message) => (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)(code, [survivor], message);
-    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .NOT_INSPECTED */ .AH;
+    const refuse = (code, message) => (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)(code, [survivor], message);
+    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .NOT_INSPECTED */ .AH;
     if (inspection.kind === 'unknown') {
         const message = `The datastore on ${name} could not be checked: ${inspection.why}. Fix that, then run this again.`;
         return refuse('unknown-state', message);
@@ -38435,7 +38587,7 @@ const checkSource = (facts, survivor, { snapshot, evidence }) => {
     if (damage !== null || inspection.value.isForeign) {
         const problem = damage ?? 'belongs to another cluster';
         if (snapshot !== null) {
-            const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_16__/* .capitalize */ .ZH)((0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('status'))} shows the newest snapshot.`;
+            const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .capitalize */ .ZH)((0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('status'))} shows the newest snapshot.`;
             return refuse('unusable-snapshot', message);
         }
         const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
@@ -38467,27 +38619,27 @@ const checkSameDatastore = (facts, survivor, request) => {
         return [];
     if ((0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_9__/* .hasDamagedDatabase */ .Zh)(request.evidence, survivor.name)) {
         const text = `The database on ${survivor.name} is damaged. To give this recovery up and find another source, run:`;
-        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .STATUS */ .XQ);
+        return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .STATUS */ .XQ);
     }
-    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
+    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
         return [];
     const message = `${survivor.name} no longer has the etcd datastore with which the recovery began. Check its ansible_host and its disk.`;
-    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
 };
 const checkSameMachine = (facts, survivor) => {
     const { marker } = survivor.recovery;
-    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .findMovedSurvivor */ .zG)(facts, marker);
+    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .findMovedSurvivor */ .zG)(facts, marker);
     if (moved === undefined)
         return [];
     const message = `The recovery began on the node ${moved.current?.nodeName}, which now answers at the address of ${moved.name} and not at that of ${survivor.name}. If their ansible_host or hostnames are wrong, correct them, then run this again.`;
-    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
+    return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
 };
 function findOtherSurvivor(facts, request) {
     const crashRank = (host) => Number((0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_17__/* .isCrashingInRecovery */ .um)(host, request.evidence));
-    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
+    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
     const checks = [checkUsableServer, checkSameCluster, checkSource];
     const isUsable = (host) => checks.every((check) => check(facts, host, { ...request, snapshot: null }).length === 0);
-    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .listIntactVoters */ .PB)(facts, request)
+    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .listIntactVoters */ .PB)(facts, request)
         .toSorted((a, b) => crashRank(a) - crashRank(b) || lastWrite(b) - lastWrite(a))
         .find((host) => host.name !== facts.state.intent.host && host.desiredRole === 'server' && isUsable(host));
 }
@@ -38972,22 +39124,22 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 /* harmony export */   mZ: () => (/* binding */ describeRestore),
 /* harmony export */   x6: () => (/* binding */ findFaultOfHost)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87199);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(24136);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4181);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(61042);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60217);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(85315);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(64738);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(93041);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61042);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(60217);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(85315);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(64738);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(93041);
 
 
 
@@ -39011,10 +39163,10 @@ function declareAgain({ host }, version) {
 function declareAgainFor(hosts, version) {
     const [first] = hosts;
     const variable = first.host.k3sVersion?.variable ?? (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(first.host).versionVariable;
-    return `${declareAgain(first, version)} for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+    return `${declareAgain(first, version)} for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 function describeWayBack(facts, record, upgrade) {
-    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .listUnfinishedHosts */ .zK)(facts, record);
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
     const previous = failed && findPreviousVersion(facts, record, failed);
     if (!failed || !previous || record.usesCommand)
@@ -39027,14 +39179,14 @@ function describeWayBack(facts, record, upgrade) {
     return describeTakingAllBack(facts, upgrade, failed, previous);
 }
 function describeFaultOfHost(host, release, previous) {
-    if (previous === null || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .versionsDiffer */ .Oi)(host.current?.installedRelease ?? release, previous))
+    if (previous === null || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(host.current?.installedRelease ?? release, previous))
         return null;
-    if (!(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_10__/* .isSafeToRollBack */ .Xl)(host, { release, before: { version: previous } }))
+    if (!(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .isSafeToRollBack */ .Xl)(host, { release, before: { version: previous } }))
         return null;
     return `k3s exits on ${previous} too, so the fault is probably on ${host.name}, and not in the new release.`;
 }
 function findFaultOfHost(facts) {
-    const [record, failed] = [(0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts), (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts)];
+    const [record, failed] = [(0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts), (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts)];
     if (!record || !failed)
         return null;
     return describeFaultOfHost(failed, (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '', findPreviousVersion(facts, record, failed));
@@ -39042,7 +39194,7 @@ function findFaultOfHost(facts) {
 function findPreviousVersion(facts, { active, target }, failed) {
     const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
     const version = own ?? (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
-    return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(version, each)) ? version : null;
+    return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
 function describeTakingAllBack(facts, upgrade, failed, previous) {
     return adviseGoingBack(facts, upgrade, () => previous, declareAgain(failed, previous)).text;
@@ -39053,7 +39205,7 @@ function describeTakingAgentsBack(facts, upgrade, agents, goal) {
 }
 function findServerNeedingRestore(facts, goal = _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO) {
     return facts.hosts.find((host) => {
-        const isDowngrade = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
+        const isDowngrade = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
         return host.hasServer && isDowngrade && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
     });
 }
@@ -39066,7 +39218,7 @@ function adviseGoingBack(facts, upgrade, goal, edit) {
         const apply = edit ? describeApplyAfterEdit() : `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.`;
         return { text: `${editFirst}${apply}`, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
     }
-    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
+    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
     const install = isDowngrade ? { ...upgrade, ignorePreflight: (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
     const text = `${editFirst}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(install, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
     return { text, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(install, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
@@ -39075,25 +39227,25 @@ function describeApplyAfterEdit() {
     return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.` });
 }
 function awaitsRepair(facts, host) {
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
         return false;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
         return false;
     if (host.isMember && !host.hasEtcdDatastore)
         return false;
-    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__/* .hostBlocker */ .vy)(facts, host) === null;
+    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .hostBlocker */ .vy)(facts, host) === null;
 }
 function isApplyEnough(facts, goal) {
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const repaired = failed && awaitsRepair(facts, failed) ? failed : undefined;
-    const coversAllHosts = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.host === null;
+    const coversAllHosts = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.host === null;
     const continuesUpgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && coversAllHosts && (failed === undefined || failed.isInService);
     if (repaired === undefined && !continuesUpgrade)
         return false;
     return facts.hosts.every((host) => {
-        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
+        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
             return host === repaired;
-        const needsHaltedRelease = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, goal(host));
+        const needsHaltedRelease = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, goal(host));
         return !needsHaltedRelease;
     });
 }
@@ -39116,7 +39268,7 @@ function describeAge({ state }, savedAt) {
     if (savedAt === null)
         return 'whose age is not on record';
     const seconds = Math.max(0, (state.observed.time ?? 0) - savedAt) / 1000;
-    return `saved ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_15__/* .formatAge */ .nV)(seconds)} ago (${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_15__/* .formatTime */ .fU)(savedAt / 1000)})`;
+    return `saved ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_8__/* .formatAge */ .nV)(seconds)} ago (${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_8__/* .formatTime */ .fU)(savedAt / 1000)})`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
     const release = server.nodeVersion;
@@ -39138,20 +39290,20 @@ function adviseOnHalted(facts, halted) {
     const servers = halted.filter((host) => host.hasServer);
     if (servers.length === 0)
         return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
-    const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
+    const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
     if (findServerNeedingRestore(facts, () => previous))
         return 'Declare a later release.';
     return `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, previous)} again or a later release.`;
 }
 function unstartedReleaseNote(facts, host) {
     const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host);
-    if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+    if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
         return null;
     const previous = host.nodeVersion;
     const othersKeepRelease = !host.hasServer || findServerNeedingRestore(facts, () => previous);
     const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
     const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host);
-    const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .minorReleaseOf */ .oG)(declared);
+    const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .minorReleaseOf */ .oG)(declared);
     const edit = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host) || isFixDeclared ? '' : `${declare}, and `;
     const isRepairedByApply = awaitsRepair(facts, host) && (edit !== '' || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared));
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
@@ -39544,8 +39696,8 @@ function catchesUpLater(facts, request, host) {
 /* harmony export */   wR: () => (/* binding */ checkCommandDeadline)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(112);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50278);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
 /* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39556);
@@ -39553,10 +39705,10 @@ function catchesUpLater(facts, request, host) {
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35855);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4181);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(69549);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(58766);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78506);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69549);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(58766);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(78506);
 
 
 
@@ -39589,7 +39741,7 @@ function describeUnfinished(facts, record, request) {
     const { target, active } = record;
     const snapshot = target === null ? record.snapshot : (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).backup;
     const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(host, target ?? '');
-    const caughtUp = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const caughtUp = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
     const work = target === null ? 'A restart' : `An upgrade to ${target}`;
     const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(pending)}`;
@@ -39599,7 +39751,7 @@ function describeUnfinished(facts, record, request) {
         sentences.push(`${activeHost.name} is cordoned.`);
     else if (active !== null && target !== null)
         sentences.push(`The new release has not been verified on ${active.host}.`);
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts);
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findFaultOfHost */ .x6)(facts);
     if (fault !== null)
         sentences.push(fault);
     const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
@@ -39637,38 +39789,38 @@ function adviseOnRecord(facts, record, request) {
     const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...commands)}${options}`;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
         sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`);
-    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts) !== null)
+    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findFaultOfHost */ .x6)(facts) !== null)
         sentences.push(`${wayOn}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
     const remedy = orAbandon(record, record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(...commands));
     return { text: sentences.join(' '), remedy };
 }
 function listServersInTheWay(facts, { pending }) {
     const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
-    return restartsServer ? (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isMember && host.isTakenOut)) : [];
+    return restartsServer ? (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isMember && host.isTakenOut)) : [];
 }
 function adviseOnRevertedFix(facts, record) {
     const fix = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
     const host = facts.hosts.find((each) => {
         const declared = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(each);
-        const isReverted = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(declared, fix) && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(declared, record.target);
+        const isReverted = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(declared, fix) && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(declared, record.target);
         return isReverted && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, declared) && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(each);
     });
     const hasFixFailed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts);
     if (host === undefined || (hasFixFailed && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host), (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).release)))
         return null;
     const isMergeEnough = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
-    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}.`;
+    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}.`;
     const next = hasFixFailed
-        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`
-        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
+        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`
+        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
     const text = `The inventory now declares ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
     return { text, remedy: orAbandon(record, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
 }
 function adviseOnNewTarget(facts, record, declared) {
-    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
-    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .retargetsRecord */ .X4)(facts, record, record))
+    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
+    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_9__/* .retargetsRecord */ .X4)(facts, record, record))
         return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. ${lead}`);
     const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
@@ -39676,20 +39828,20 @@ function adviseOnNewTarget(facts, record, declared) {
             text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`,
             remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(abandon(record)),
         };
-    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
     return { text, remedy: orAbandon(record, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findServerNeedingRestore */ .Rb)(facts);
+    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server !== undefined) {
-        const text = `The inventory now declares ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        const text = `The inventory now declares ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
         return { text, remedy: orAbandon(record, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
     }
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const changesRole = failed && role && role !== failed.desiredRole;
-    const edit = changesRole ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .withArticle */ .vJ)(role)} in the inventory` : '';
-    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, resume(record), _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO, edit);
+    const edit = changesRole ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .withArticle */ .vJ)(role)} in the inventory` : '';
+    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, resume(record), _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO, edit);
     return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : remedy) };
 }
 function mayPredateUpgrade({ members, state: { intent } }) {
@@ -39698,7 +39850,7 @@ function mayPredateUpgrade({ members, state: { intent } }) {
 function findNewTarget(facts, record) {
     if (mayPredateUpgrade(facts))
         return null;
-    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .findTarget */ .FB)(facts, record);
+    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_9__/* .findTarget */ .FB)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -39711,7 +39863,7 @@ function describeDifference(record, request) {
     return `It began ${began} ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
     const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
@@ -39727,9 +39879,9 @@ function describeDeferred(record, hosts) {
     return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
         ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
@@ -39737,7 +39889,7 @@ function describeUnreachableHosts(record, hosts) {
 }
 function maintenanceNotes(facts) {
     const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
-    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
+    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
     return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 function checkRejoinAfterUpgrade(facts, host) {
@@ -42709,7 +42861,7 @@ async function findAncestry(record, head, repository) {
     const unfinished = record.pending?.latest ?? head;
     for (const commit of [unfinished, completed]) {
         const relation = await relateHead(repository, head, commit);
-        if (!(0,stale_commit/* isCommitStale */.r)({ relation }))
+        if (!(0,stale_commit/* isCommitStale */.r3)({ relation }))
             continue;
         const appliedCommit = { commit, repository: record.repository, place: await repository.placeOf(commit, head) };
         if (commit === completed)
@@ -43394,6 +43546,28 @@ async function findReplacements(assessment, clients, latest) {
         return assessment;
     const candidates = await (0,_status_candidates_js__WEBPACK_IMPORTED_MODULE_5__/* .checkCandidates */ .D)(facts, (0,_status_shared_queries_js__WEBPACK_IMPORTED_MODULE_6__/* .withSharedQueries */ .E)(clients, facts));
     return { ...assessment, observed: { ...observed, replacements: (0,_status_lost_hosts_replacements_js__WEBPACK_IMPORTED_MODULE_4__/* .chooseReplacements */ .B)(facts, candidates, latest) } };
+}
+
+
+/***/ }),
+
+/***/ 3041:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   q: () => (/* binding */ readExitLines)
+/* harmony export */ });
+/* harmony import */ var _hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1952);
+/* harmony import */ var _clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43920);
+
+
+async function readExitLines({ hosts }, clients) {
+    const exiting = hosts.filter(({ keepsExiting }) => keepsExiting);
+    const entries = await (0,_clients_js__WEBPACK_IMPORTED_MODULE_1__/* .hostLimit */ .e)(clients).map(exiting, async (each) => {
+        const lines = await clients.hosts.log(each.host, each.service(each.host.role)?.name ?? '');
+        return [each.name, (0,_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__/* .findLikeliestLine */ .O4)(lines)];
+    });
+    return new Map(entries);
 }
 
 
@@ -46196,6 +46370,8 @@ function withEnablingFirst(problem) {
 var lost_hosts_replacements = __webpack_require__(186);
 // EXTERNAL MODULE: ./lib/reconcile/clients.js
 var reconcile_clients = __webpack_require__(43920);
+// EXTERNAL MODULE: ./lib/reconcile/observe/exit-lines.js
+var exit_lines = __webpack_require__(3041);
 // EXTERNAL MODULE: ./lib/reconcile/observe/leaderless.js
 var leaderless = __webpack_require__(7159);
 // EXTERNAL MODULE: ./lib/reconcile/status/candidates.js
@@ -46246,6 +46422,7 @@ var shared_queries = __webpack_require__(90827);
 
 
 
+
 async function readStatus(assess, clients) {
     const { status } = await readHealth(assess, clients, { checksCandidates: true });
     return status;
@@ -46256,18 +46433,19 @@ async function readHealth(assess, clients, { checksCandidates = false } = {}) {
     const facts = new state_facts/* Facts */.A((0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed }));
     const shared = (0,shared_queries/* withSharedQueries */.E)(clients, facts);
     const checks = checksCandidates ? (0,reconcile_status_candidates/* startCandidateChecks */.J)(facts, shared) : null;
-    const [{ lock, now }, versions, keys, volumes, candidates, workloads] = await Promise.all([
+    const [{ lock, now }, versions, keys, volumes, candidates, workloads, exitLines] = await Promise.all([
         read_status_readLock(facts, clients),
         readVersionsWithoutNode(facts, clients),
         readLeftoverKeys(facts, clients),
         readLeftoverVolumes(facts, clients, checks),
         checks?.candidates,
         readWorkloads(facts, shared),
+        (0,exit_lines/* readExitLines */.q)(facts, clients),
     ]);
     const databases = await inspectDatabases(facts, probed, clients);
     const evidence = { ...databases, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
     const replacements = candidates && (0,lost_hosts_replacements/* chooseReplacements */.B)(facts, candidates);
-    const state = (0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed: { ...observed, replacements } });
+    const state = (0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed: { ...observed, replacements, exitLines } });
     return { facts, evidence, status: evaluateStatus(input, state, evidence, candidates ?? []) };
 }
 async function read_status_readLock({ members }, clients) {
@@ -46372,16 +46550,18 @@ function once(work, keyOf = () => '') {
 /* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76250);
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41729);
 /* harmony import */ var _preflight_check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43719);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(69549);
-/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5690);
-/* harmony import */ var _summary_how_to_apply_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72596);
-/* harmony import */ var _summary_impact_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(55975);
-/* harmony import */ var _summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19604);
-/* harmony import */ var _summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77503);
-/* harmony import */ var _summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34173);
-/* harmony import */ var _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(91268);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(60975);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69549);
+/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67015);
+/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(5690);
+/* harmony import */ var _summary_how_to_apply_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(72596);
+/* harmony import */ var _summary_impact_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(55975);
+/* harmony import */ var _summary_no_steps_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19604);
+/* harmony import */ var _summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77503);
+/* harmony import */ var _summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(34173);
+/* harmony import */ var _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(91268);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(60975);
+
 
 
 
@@ -46400,13 +46580,13 @@ const PREVIEW_NOTICE = 'This is a preview: nothing is written until fleet_role_e
     'Enable it in a separate merge before this edit.';
 const OFFLINE_NOTICE = 'Offline plan: preflight checks have not run, so the effect on pods is unknown. The apply runs them first.';
 const RULES = [
-    { when: (report, plan) => (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report) && (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .hasBegunSteps */ .XS)(plan), summarize: summarizeUnfinished },
-    { when: (report, plan) => !(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report) && lacksReview(plan), summarize: summarizeUnreviewed },
-    { when: (report, plan) => !(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report) && isWholePlanBlocked(plan), summarize: summarizeBlocked },
+    { when: (report, plan) => (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .isUnfinished */ .ui)(report) && (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .hasBegunSteps */ .XS)(plan), summarize: summarizeUnfinished },
+    { when: (report, plan) => !(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .isUnfinished */ .ui)(report) && lacksReview(plan), summarize: summarizeUnreviewed },
+    { when: (report, plan) => !(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .isUnfinished */ .ui)(report) && isWholePlanBlocked(plan), summarize: summarizeBlocked },
     { when: hasOnlyRefusalsToReport, summarize: summarizeRefused },
     { when: (_report, plan) => plan.steps.length === 0, summarize: summarizeNoSteps },
-    { when: _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui, summarize: summarizeUnfinished },
-    { when: _verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl, summarize: summarizeApplied },
+    { when: _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .isUnfinished */ .ui, summarize: summarizeUnfinished },
+    { when: _verdict_js__WEBPACK_IMPORTED_MODULE_13__/* .executesSteps */ .gl, summarize: summarizeApplied },
 ];
 function summarizeApply(report, plan, findings) {
     const rule = RULES.find(({ when }) => when(report, plan));
@@ -46425,34 +46605,34 @@ function isWholePlanBlocked({ preflight, refusals, purpose, drift }) {
 function hasOnlyRefusalsToReport(report, plan) {
     if (plan.refusals.length === 0)
         return false;
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl)(report) && (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'restore-quorum'))
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_13__/* .executesSteps */ .gl)(report) && (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'restore-quorum'))
         return true;
     const hasOtherGoals = withoutRefusedGoals(plan).purpose.length > 0;
     const startsK3s = plan.impact.restarted.length > 0 || plan.impact.started.length > 0;
     return !(hasOtherGoals && startsK3s);
 }
 function summarizeUnfinished(report, plan, { firstFinding }) {
-    return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .describeProgress */ .OH)(report, plan), ...firstFinding] };
+    return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .describeProgress */ .OH)(report, plan), ...firstFinding] };
 }
 function summarizeUnreviewed(_report, plan, { firstFinding }) {
-    const headline = `Stopped before any change, because this plan was not reviewed: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
-    return { body: [headline, (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeDisruption */ .TT)(plan), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan), ...firstFinding] };
+    const headline = `Stopped before any change, because this plan was not reviewed: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan)}`;
+    return { body: [headline, (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeDisruption */ .TT)(plan), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeAvailability */ .ZL)(plan), ...firstFinding] };
 }
 function summarizeBlocked(report, plan, { firstFinding }) {
     return { body: [...firstFinding, describeBlocked(report, plan)] };
 }
 function describeBlocked(report, plan) {
-    const makesProgress = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .listChangedHosts */ .m1)(report, plan).length > 0;
-    const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl)(report))
-        return `${blocked} ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
-    const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .countDoneSteps */ .dV)(plan.steps);
+    const makesProgress = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .listChangedHosts */ .m1)(report, plan).length > 0;
+    const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan)}`;
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_13__/* .executesSteps */ .gl)(report))
+        return `${blocked} ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
+    const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .countDoneSteps */ .dV)(plan.steps);
     if (done === 0)
         return `${blocked} Nothing was changed.`;
-    return `The run stopped after ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__/* .count */ .U9)(done, 'step')}.`;
+    return `The run stopped after ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(done, 'step')}.`;
 }
 function summarizeRefused(report, plan, { firstFinding }) {
-    const course = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .describeCourseOfRefusedRun */ .RQ)(report, plan);
+    const course = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .describeCourseOfRefusedRun */ .RQ)(report, plan);
     return { body: course === '' ? firstFinding : [...firstFinding, course] };
 }
 function summarizeNoSteps(report, plan, { firstFinding }) {
@@ -46461,50 +46641,53 @@ function summarizeNoSteps(report, plan, { firstFinding }) {
     const forgotten = describeForgottenHosts(report, plan);
     if (forgotten.length > 0)
         return { body: [...forgotten, ...firstFinding] };
-    const body = [(0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__/* .explainNoSteps */ .gw)(report, plan), ...firstFinding];
+    const body = [(0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_9__/* .explainNoSteps */ .gw)(report, plan), ...firstFinding];
     const isUnmanaged = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal' && plan.cluster.isEnabled === false;
     if (isUnmanaged)
-        body.push(...(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnmanaged */ .O)(plan.cluster));
-    if ((0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__/* .comparesNothing */ .sQ)(report, plan))
-        body.push((0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__/* .suggestDryRun */ .lh)());
+        body.push(...(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnmanaged */ .O)(plan.cluster));
+    if ((0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_9__/* .comparesNothing */ .sQ)(report, plan))
+        body.push((0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_9__/* .suggestDryRun */ .lh)());
     return { body };
 }
 function describeForgottenHosts(report, { forgottenHosts: hosts }) {
-    if (hosts === undefined || (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report))
+    if (hosts === undefined || (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .isUnfinished */ .ui)(report))
         return [];
-    const verb = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .gl)(report) ? 'Forgot' : 'Forget';
+    const verb = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_13__/* .executesSteps */ .gl)(report) ? 'Forgot' : 'Forget';
     return [
-        `${verb} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)(hosts, hosts.length)}, which the inventory no longer lists and fleet-role cannot reach.`,
+        `${verb} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .formatList */ .ki)(hosts, hosts.length)}, which the inventory no longer lists and fleet-role cannot reach.`,
         `No later run will stop k3s there, so wipe ${hosts.length === 1 ? 'the' : 'each'} machine before it returns to the network.`,
     ];
 }
 function summarizeApplied(report, plan, { firstFinding }) {
-    const applied = describeApplied(withoutRefusedGoals(plan));
+    if ((0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .isStoppedByRefusal */ .Nk)(plan))
+        return { body: firstFinding };
+    const applied = describeApplied(report, withoutRefusedGoals(plan));
     if (plan.refusals.length > 0)
         return { body: [...firstFinding, applied] };
     return { body: [applied, ...describeForgottenHosts(report, plan), ...firstFinding] };
 }
-function describeApplied(plan) {
-    const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describeUnfinishedAdoption */ .n)(plan);
+function describeApplied(report, plan) {
+    const label = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .isRefused */ .H0)(report) ? 'Finished' : 'Applied';
+    const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedAdoption */ .n)(plan);
     if (unfinished === null)
-        return `Applied: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
+        return `${label}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan)}`;
     const purpose = plan.purpose.filter(({ kind }) => kind !== 'adopt');
-    return purpose.length === 0 ? unfinished : `${unfinished} Applied: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)({ ...plan, purpose })}`;
+    return purpose.length === 0 ? unfinished : `${unfinished} ${label}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)({ ...plan, purpose })}`;
 }
-function summarizePlanned(report, plan, { firstFinding, preflight }, impact = [(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeDisruption */ .TT)(plan, report.plan.observed), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan)]) {
+function summarizePlanned(report, plan, { firstFinding, preflight }, impact = [(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeDisruption */ .TT)(plan, report.plan.observed), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeAvailability */ .ZL)(plan)]) {
     const body = [];
     if (plan.refusals.length > 0) {
-        body.push(...firstFinding, (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(withoutRefusedGoals(plan)), ...impact);
+        body.push(...firstFinding, (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(withoutRefusedGoals(plan)), ...impact);
     }
     else {
-        body.push((0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
+        body.push((0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
         if (!report.plan.observed && affectsNodes(plan))
-            body.push(OFFLINE_NOTICE);
-        const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describeUnfinishedAdoption */ .n)(plan);
+            body.push((0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .backgroundLine */ .NP)(OFFLINE_NOTICE));
+        const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedAdoption */ .n)(plan);
         if (unfinished !== null)
             body.push(`${unfinished} This plan does not activate them.`);
     }
-    const closing = (0,_summary_how_to_apply_js__WEBPACK_IMPORTED_MODULE_5__/* .describeHowToApply */ .v)(report, plan);
+    const closing = (0,_summary_how_to_apply_js__WEBPACK_IMPORTED_MODULE_7__/* .describeHowToApply */ .v)(report, plan);
     return plan.preview && !report.isDraft ? { previewNotice: PREVIEW_NOTICE, body, closing } : { body, closing };
 }
 function affectsNodes({ impact: { drained, restarted, stopped, started } }) {
@@ -46744,14 +46927,14 @@ function describeNextStep({ servers, hosts }, finalVoters) {
 /* harmony export */   f: () => (/* binding */ describeRestartedHosts),
 /* harmony export */   z: () => (/* binding */ summarizeMaintenance)
 /* harmony export */ });
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69549);
-/* harmony import */ var _summary_impact_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55975);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69549);
+/* harmony import */ var _summary_impact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55975);
 /* harmony import */ var _summary_parts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(11951);
-/* harmony import */ var _summary_purpose_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77503);
-/* harmony import */ var _summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34173);
-/* harmony import */ var _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(91268);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(60975);
+/* harmony import */ var _summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77503);
+/* harmony import */ var _summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(34173);
+/* harmony import */ var _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91268);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60975);
 
 
 
@@ -46764,19 +46947,19 @@ function summarizeMaintenance(report, goal, plan, findings) {
     const { steps, refusals } = plan;
     const { firstFinding } = findings;
     const outcome = describeRestartedHosts(goal);
-    if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__/* .isUnfinished */ .ui)(report))
-        return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__/* .describeProgress */ .OH)(report, plan), ...outcome] };
+    if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .isUnfinished */ .ui)(report))
+        return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .describeProgress */ .OH)(report, plan), ...outcome] };
     const isPartial = refusals.length > 0 && steps.length > 0 && refusals.every(({ defers }) => defers);
     if (refusals.length > 0 && !isPartial) {
         return { body: [...firstFinding, describeRefused(report, goal, plan)], closing: outcome };
     }
     if (steps.length === 0)
         return { body: [describeNothingToDo(goal, plan), ...firstFinding] };
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .executesSteps */ .gl)(report))
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report))
         return summarizeDryRun(goal, plan, findings);
     const result = isPartial ? 'Partly done' : 'Done';
     const ranCommand = goal.request.allowsUnchanged && !goal.request.abandons && goal.hosts.length > 0;
-    const work = ranCommand ? `Your command ran for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(goal.hosts)}.` : (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_1__/* .describePurpose */ .S)(plan);
+    const work = ranCommand ? `Your command ran for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(goal.hosts)}.` : (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__/* .describePurpose */ .S)(plan);
     return { body: [`${result}: ${work}`, ...outcome, ...firstFinding] };
 }
 function describeRestartedHosts({ request, outcome }) {
@@ -46785,32 +46968,32 @@ function describeRestartedHosts({ request, outcome }) {
         return [];
     const sentences = [];
     if (restarted.length > 0)
-        sentences.push(`k3s restarted on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(restarted)}.`);
+        sentences.push(`k3s restarted on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(restarted)}.`);
     if (unchanged.length > 0)
-        sentences.push(`k3s did not restart on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(unchanged)}.`);
+        sentences.push(`k3s did not restart on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(unchanged)}.`);
     return sentences.length === 0 ? [] : [sentences.join(' ')];
 }
 function describeRefused(report, { request }, plan) {
-    const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__/* .countDoneSteps */ .dV)(plan.steps);
+    const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .countDoneSteps */ .dV)(plan.steps);
     if (done > 0)
-        return `The ${request.mode} stopped after ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(done, 'step')}.`;
-    return `No node was changed. ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_2__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
+        return `The ${request.mode} stopped after ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(done, 'step')}.`;
+    return `No node was changed. ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_3__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
 }
 function describeNothingToDo({ request }, { cluster, notes }) {
     if (request.abandons)
         return `Nothing to do: ${cluster.name} has no unfinished maintenance.`;
     const skipped = notes.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : []));
-    const all = skipped.length === 0 ? 'every node' : `every node except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(skipped)}`;
+    const all = skipped.length === 0 ? 'every node' : `every node except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(skipped)}`;
     return `Nothing to do: ${request.host ?? all} runs the declared k3s version.`;
 }
 function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
-    const purpose = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_1__/* .describePurpose */ .S)(plan);
+    const purpose = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__/* .describePurpose */ .S)(plan);
     if (goal.hosts.length === 0)
         return { body: [purpose, ...firstFinding], closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_7__/* .NOTHING_CHANGED */ .D] };
-    const minutes = (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_0__/* .formatTypicalDuration */ .Eo)(plan.steps);
+    const minutes = (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTypicalDuration */ .Eo)(plan.steps);
     const duration = `The ${goal.request.mode} takes about ${minutes}, plus any wait for running jobs.`;
     return {
-        body: [purpose, (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_0__/* .describeDisruption */ .TT)(plan), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAvailability */ .ZL)(plan), ...firstFinding, ...preflight],
+        body: [purpose, (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .describeDisruption */ .TT)(plan), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .describeAvailability */ .ZL)(plan), ...firstFinding, ...preflight],
         closing: [`${_summary_parts_js__WEBPACK_IMPORTED_MODULE_7__/* .NOTHING_CHANGED */ .D} ${duration} This command is experimental.`],
     };
 }
@@ -46827,12 +47010,14 @@ function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
 /* harmony export */   oZ: () => (/* binding */ describeFirstError)
 /* harmony export */ });
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
-/* harmony import */ var _messages_problem_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(14215);
+/* harmony import */ var _messages_problem_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14215);
 /* harmony import */ var _status_candidates_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(36386);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69549);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(61042);
-/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67015);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(61042);
+/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67015);
+/* harmony import */ var _summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(99513);
+
 
 
 
@@ -46847,13 +47032,13 @@ function statusTitle({ clusters }) {
         return 'No cluster was found.';
     if (clusters.length === 1)
         return describeCluster(first);
-    const unchecked = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(clusters.filter(isUnobserved));
-    const unhealthy = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(clusters.filter((cluster) => !cluster.healthy && !isUnobserved(cluster)));
+    const unchecked = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(clusters.filter(isUnobserved));
+    const unhealthy = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(clusters.filter((cluster) => !cluster.healthy && !isUnobserved(cluster)));
     const sentences = [];
     if (unhealthy.length > 0)
-        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`);
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`);
     if (unchecked.length > 0)
-        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(unchecked)} could not be checked.`);
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(unchecked)} could not be checked.`);
     return sentences.join(' ') || `All ${clusters.length} clusters are healthy.`;
 }
 function isUnobserved({ hosts }) {
@@ -46866,14 +47051,14 @@ function describeFirstError({ clusters }) {
     const commands = problem.commands.map(({ host, command }) => (host === null ? command : `${command} (on ${host})`));
     return `${problem.message} ${commands.join('; ')}`.trim();
 }
-function statusBlocks(status, withSymptoms = true) {
-    const sections = status.clusters.flatMap((cluster) => buildSection(cluster, withSymptoms));
-    return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
+function statusBlocks(status, withSymptoms, mayRestart) {
+    const sections = status.clusters.flatMap((cluster) => buildSection(cluster, withSymptoms, mayRestart?.get(cluster.name) ?? []));
+    return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
 }
 function describeCluster(cluster) {
     const problems = cluster.problems.filter(({ symptom }) => !symptom);
     const bySeverity = Map.groupBy(problems, ({ severity }) => severity);
-    const counts = [...bySeverity].map(([severity, group]) => (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(group.length, severity));
+    const counts = [...bySeverity].map(([severity, group]) => (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(group.length, severity));
     const health = `${cluster.name || 'The cluster'} ${describeHealth(cluster)}`;
     return counts.length === 0 ? `${health}.` : `${health} (${counts.join(', ')}).`;
 }
@@ -46894,27 +47079,27 @@ function describeHealth(cluster) {
         return 'cannot be checked against this commit';
     return 'is unhealthy';
 }
-function buildSection(cluster, withSymptoms) {
+function buildSection(cluster, withSymptoms, mayRestart) {
     const errors = cluster.problems.filter(({ severity, symptom }) => severity === 'error' && !symptom);
     const warnings = cluster.problems.filter(({ severity, symptom }) => severity === 'warning' && !symptom);
     const symptoms = withSymptoms ? cluster.problems.filter(({ symptom }) => symptom) : [];
     const candidates = cluster.healthy && cluster.situation === undefined ? cluster.candidates : [];
     return [
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .textBlocks */ .IH)([describeCluster(cluster)]),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Errors', errors.map(toItem)),
-        ...lastResortBlocks(cluster),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Symptoms', symptoms.map(toItem)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([describeCluster(cluster)]),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Errors', errors.map(toItem)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([...(0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__/* .describeNextRestarts */ .J)(mayRestart), ...describeLastResort(cluster)]),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Symptoms', symptoms.map(toItem)),
         ...readingBlocks(cluster),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Agents as servers', listCandidateItems(candidates)),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Warnings', warnings.map(toItem)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Agents as servers', listCandidateItems(candidates)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Warnings', warnings.map(toItem)),
     ];
 }
-function lastResortBlocks(cluster) {
+function describeLastResort(cluster) {
     const { quorum, enabled, lastApplied, situation } = cluster;
     const isPossible = quorum && enabled && lastApplied.state === 'found' && situation !== 'in-progress';
     if (!isPossible || describeHealth(cluster) !== 'is unhealthy')
         return [];
-    return (0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .textBlocks */ .IH)([`If no fix helps, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/troubleshooting.md#keep-what-works')}.`]);
+    return [`If no fix helps, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/troubleshooting.md#keep-what-works')}.`];
 }
 function toItem({ code, message, commands, remedy }) {
     return { code, text: message, commands, remedy };
@@ -46963,7 +47148,7 @@ function describeSnapshot({ datastore, snapshot }) {
         return [];
     if (snapshot.state !== 'found')
         return [`Newest snapshot: ${snapshot.state}`];
-    return [`Newest snapshot: ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(snapshot.ageSeconds)} old, on ${snapshot.host}`, snapshot.path];
+    return [`Newest snapshot: ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)(snapshot.ageSeconds)} old, on ${snapshot.host}`, snapshot.path];
 }
 function describeLastApplied({ lastApplied, enabled }) {
     const commit = lastApplied.state === 'found'
@@ -46981,8 +47166,8 @@ function describeLock({ lock }) {
 function describeTolerance({ faultTolerance, voters }) {
     if (faultTolerance === null)
         return 'unknown';
-    const tolerance = faultTolerance === 0 ? 'none' : (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(faultTolerance, 'server failure');
-    return voters === null ? tolerance : `${tolerance} (${voters.healthy} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(voters.total, 'voter')} healthy)`;
+    const tolerance = faultTolerance === 0 ? 'none' : (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(faultTolerance, 'server failure');
+    return voters === null ? tolerance : `${tolerance} (${voters.healthy} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(voters.total, 'voter')} healthy)`;
 }
 function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }) {
     if (datastore === null)
@@ -46999,7 +47184,7 @@ function formatBytes(bytes) {
     return bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 }
 function listCandidateItems(candidates) {
-    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_6__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
+    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_7__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
     const exceedsLimit = candidates.length > _status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy;
     return [...groups.values()].map((group) => ({
         code: null,
@@ -47009,7 +47194,7 @@ function listCandidateItems(candidates) {
 function describeCandidates(group, exceedsLimit) {
     const [first] = group;
     const hosts = group.map(({ host }) => host);
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(hosts, _status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts, _status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy);
     if (first.verdict === 'pass') {
         const warnings = [...new Set(group.flatMap(({ findings }) => findings.map(({ code }) => code)))];
         if (warnings.length === 0)
@@ -47238,6 +47423,7 @@ var unfinished_run = __webpack_require__(91268);
 
 
 
+const UNKNOWN_BASE = 'GitHub did not say whether the base commit has been applied. If it has not, the merge applies it too.';
 function buildDocument(report) {
     return (0,legend/* withLegend */.m)(buildContent(report), report.legend);
 }
@@ -47249,8 +47435,11 @@ function formatTitle(report) {
         return describeHostRole(explanation)[0] ?? '';
     if ((0,unfinished_run/* isInterrupted */.fT)(report))
         return (0,summary_interruption/* describeInterruption */.N)(report).title;
-    const nodeStates = (0,node_states/* nameNodesOutOfService */.z0)(plan.clusters);
-    return [...nodeStates, ...(0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report), describeMainCluster(report)].join(' ');
+    const changes = (0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report);
+    const result = (0,verdict/* executesSteps */.gl)(report)
+        ? [...changes, describeMainCluster(report)]
+        : [describeMainCluster(report), ...changes];
+    return [...(0,node_states/* nameNodesOutOfService */.z0)(plan.clusters), ...result].join(' ');
 }
 function describeMainCluster(report) {
     const { plan } = report;
@@ -47286,24 +47475,27 @@ function buildClusterSections(clusters, buildSection) {
 }
 function buildContent(report) {
     if (report.status !== undefined)
-        return (0,commands_status/* statusBlocks */.Vc)(report.status);
+        return (0,commands_status/* statusBlocks */.Vc)(report.status, true, report.mayRestart);
     if (report.explanation !== null)
         return explanationBlocks(report.explanation);
     const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report) : undefined;
     const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
-    const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan));
+    const { sections, unchanged } = buildClusterSections(clusters, (plan) => {
+        const isPremature = (0,verdict/* failsForPrerequisite */.vC)(report) && plan.basis?.record?.lacksPrerequisite;
+        return isPremature ? (0,block/* fold */.AU)(buildSection(report, plan), 'The plan') : buildSection(report, plan);
+    });
     const notices = (0,merge_notices/* listMergeNotices */.Q)(report).map((lines) => ({ kind: 'text', lines, hasHeadline: true }));
     const changes = (0,block/* textBlocks */.IH)(report.plan.clusters.length > 1 ? (0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report) : []);
-    return [...summary, ...details, ...changes, ...notices, ...sections, buildFooter(report, unchanged)];
+    return [...summary, ...details, ...changes, ...notices, ...sections, ...footerBlocks(report, unchanged)];
 }
 function buildSection(report, plan) {
     const summary = (0,summary_summary/* listSummaryLines */.KF)(report, plan);
     const showsEndState = !(0,unfinished_run/* hasStoppedShort */.ss)(report, plan) || (0,apply/* lacksReview */.vT)(plan);
+    const endState = showsEndState ? [...(0,node_diff/* nodeDiffBlocks */.c)(plan, { withCounts: true }), ...(0,timeline/* timelineBlocks */.C)(plan)] : [];
     return [
         ...summaryBlocks(report, plan, summary),
-        ...(showsEndState ? (0,node_diff/* nodeDiffBlocks */.c)(plan, { withCounts: true }) : []),
+        ...((0,verdict/* executesSteps */.gl)(report) && report.isFinished && !(0,apply/* lacksReview */.vT)(plan) ? (0,block/* fold */.AU)(endState) : endState),
         ...(0,purge_keys/* purgedPathBlocks */.T)(plan),
-        ...(showsEndState ? (0,timeline/* timelineBlocks */.C)(plan) : []),
         ...findingBlocks(plan, summary),
         ...(0,preflight/* preflightBlocks */.m7)(plan.preflight, summary),
         ...(0,fitness/* fitnessBlocks */.ty)(plan, report.fitness.get(plan.cluster.name) ?? []),
@@ -47315,19 +47507,25 @@ function summaryBlocks(report, plan, summary) {
         return [];
     const showsPlan = !(0,verdict/* executesSteps */.gl)(report) && plan.steps.length > 0;
     const opensWithPurpose = summary[0] === (0,purpose/* describePurpose */.S)(plan);
-    return [{ kind: 'text', lines: summary, hasHeadline: (showsPlan && opensWithPurpose) || (0,apply/* lacksReview */.vT)(plan) }];
+    const isBackground = (line) => typeof line !== 'string' && line.isBackground === true;
+    const lines = summary.filter((line) => !isBackground(line));
+    const hasHeadline = (showsPlan && opensWithPurpose) || (0,apply/* lacksReview */.vT)(plan);
+    return [{ kind: 'text', lines, hasHeadline }, ...(0,block/* fold */.AU)((0,block/* textBlocks */.IH)(summary.filter(isBackground)))];
 }
 function findingBlocks(plan, summary) {
     const findings = (0,select_findings/* selectFindings */.RN)(plan);
     const nodeStates = (0,group_findings/* groupFindings */.k)((0,node_states/* listNodeDetails */.lS)(plan), plan.cluster);
     const list = (title, items) => (0,block/* listBlocks */.ZV)(title, (0,block/* omitShownItems */.TE)(items, summary));
+    const causes = list('Causes', listCausesOfPlan(plan));
+    const areCausesKnown = plan.refusals.length === 0 && plan.changes.every(({ kind }) => kind !== 'repaired');
     return [
         ...list('Inventory errors', findings.errors),
         ...list(findings.refusalLabel, findings.refusals),
         ...list('Symptoms', findings.symptoms),
-        ...list('Causes', listCausesOfPlan(plan)),
+        ...(areCausesKnown ? (0,block/* fold */.AU)(causes) : causes),
         ...list('Warnings', [...findings.risks, ...findings.warnings]),
         ...list('Notes', [...nodeStates, ...findings.remedies, ...findings.remarks, ...findings.leftoverKeys]),
+        ...(0,block/* fold */.AU)(list('Notes', findings.background)),
     ];
 }
 function listCausesOfPlan({ cluster, base, changes, refusals }) {
@@ -47338,25 +47536,26 @@ function listCausesOfPlan({ cluster, base, changes, refusals }) {
     const withoutRenames = changes.filter(({ kind }) => kind !== 'renamed');
     return (0,causes/* listCauses */.N)(withoutRenames, base);
 }
-function buildFooter(report, unchanged) {
+function footerBlocks(report, unchanged) {
     const discoveries = report.plan.clusters
         .filter(({ cluster }) => cluster.valid && cluster.discoverySummary !== '')
         .map(({ cluster }) => cluster.discoverySummary);
-    const lines = [...(0,no_steps/* describeUnchangedClusters */.GZ)(report, unchanged), ...discoveries];
+    const lines = [...new Set(discoveries)];
     if (discoveries.length > 0 && report.outside.length > 0)
         lines.push(`Other hosts: ${(0,lists/* formatList */.ki)(report.outside)}.`);
-    lines.push(describeComparison(report));
-    return { kind: 'text', lines: [...new Set(lines)] };
+    const doubt = report.unapplied === 'unknown' && !report.plan.observed ? [UNKNOWN_BASE] : [];
+    return [
+        ...(0,block/* textBlocks */.IH)([...(0,no_steps/* describeUnchangedClusters */.GZ)(report, unchanged), ...doubt]),
+        ...(0,block/* fold */.AU)((0,block/* textBlocks */.IH)([...lines, describeComparison(report)])),
+    ];
 }
 function describeComparison(report) {
     const { inventory, head, observed } = report.plan;
     const merge = report.testMerge ? `, the merge of this branch into ${report.testMerge.branch},` : '';
     const source = report.isWorkTree ? 'from the working tree' : `at ${shortenCommit(head)}${merge}`;
     const comparison = `${inventory ?? 'The inventory'} was read ${source}${describeBase(report)}.`;
-    if (observed)
+    if (observed || report.unapplied === 'unknown')
         return comparison;
-    if (report.unapplied === 'unknown')
-        return `${comparison} GitHub did not say whether that commit has been applied. If it has not, the merge applies it too.`;
     const assumed = report.skippedBase
         ? `that commit, because the later commit ${shortenCommit(report.skippedBase)} is not known to be applied`
         : 'the base commit';
@@ -47736,11 +47935,11 @@ function renderRow(cells, widths) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   k: () => (/* binding */ groupFindings)
 /* harmony export */ });
-/* harmony import */ var _messages_problem_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14215);
+/* harmony import */ var _messages_problem_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14215);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69549);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
 
 
 
@@ -47758,7 +47957,7 @@ function computeCauseKey(finding, addresses) {
     const [host] = hosts;
     if (host === undefined || hosts.length > 1)
         return JSON.stringify([code, message, file, line]);
-    return JSON.stringify([code, (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutNames */ .Fw)(message, [host, addresses.get(host) ?? host])]);
+    return JSON.stringify([code, (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .withoutNames */ .Fw)(message, [host, addresses.get(host) ?? host])]);
 }
 function buildItem(group) {
     const [first, ...others] = group;
@@ -47771,18 +47970,18 @@ function buildItem(group) {
         item = { ...item, remedy };
     if (others.length > 0) {
         const hosts = [...new Set(others.map(formatHostAndLocation))];
-        return { ...item, text: `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .sentence */ .em)(item.text)} The same applies to ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts, hosts.length)}.` };
+        return { ...item, text: `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(item.text)} The same applies to ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts, hosts.length)}.` };
     }
     if (advice && (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .hasCommands */ .$H)(advice))
         return { ...item, lead: advice.text, commands: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .formatActionCommands */ ._5)(advice.shown) };
     return item;
 }
 function formatMessage(finding) {
-    return (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_2__/* .withLocation */ .w4)({ ...NO_LOCATION, ...finding });
+    return (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .withLocation */ .w4)({ ...NO_LOCATION, ...finding });
 }
 function formatHostAndLocation(finding) {
     const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(finding.hosts);
-    const location = (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_2__/* .locationOf */ .hD)({ ...NO_LOCATION, ...finding });
+    const location = (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .locationOf */ .hD)({ ...NO_LOCATION, ...finding });
     return location === null ? hosts : `${hosts} (${location})`;
 }
 
@@ -47893,8 +48092,8 @@ function noReplacementBlocks(cluster, all) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   c: () => (/* binding */ nodeDiffBlocks)
 /* harmony export */ });
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69549);
-/* harmony import */ var _formats_escape_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98662);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69549);
+/* harmony import */ var _formats_escape_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98662);
 
 
 const CATEGORIES = [
@@ -47910,10 +48109,10 @@ function nodeDiffBlocks(plan, { withCounts }) {
     })).filter(({ changes }) => changes.length > 0);
     if (groups.length === 0 || plan.steps.length === 0)
         return [];
-    const nameWidth = Math.max(...groups.flatMap(({ changes }) => changes.map(({ host }) => (0,_formats_escape_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeInvisible */ .ts)(host).length)));
-    const lines = groups.flatMap(({ sign, describe, changes }) => changes.map(({ host, role }) => `${sign} ${(0,_formats_escape_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeInvisible */ .ts)(host).padEnd(nameWidth)}  ${describe(role)}`));
+    const nameWidth = Math.max(...groups.flatMap(({ changes }) => changes.map(({ host }) => (0,_formats_escape_js__WEBPACK_IMPORTED_MODULE_1__/* .escapeInvisible */ .ts)(host).length)));
+    const lines = groups.flatMap(({ sign, describe, changes }) => changes.map(({ host, role }) => `${sign} ${(0,_formats_escape_js__WEBPACK_IMPORTED_MODULE_1__/* .escapeInvisible */ .ts)(host).padEnd(nameWidth)}  ${describe(role)}`));
     if (withCounts)
-        lines.unshift(`@@ ${groups.map(({ noun, changes }) => (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(changes.length, noun)).join(', ')} @@`);
+        lines.unshift(`@@ ${groups.map(({ noun, changes }) => (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(changes.length, noun)).join(', ')} @@`);
     return [{ kind: 'preformatted', isDiff: true, lines }];
 }
 
@@ -47930,8 +48129,8 @@ function nodeDiffBlocks(plan, { withCounts }) {
 /* harmony export */ });
 /* harmony import */ var _preflight_check_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(43719);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
-/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67015);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69549);
+/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67015);
 
 
 
@@ -47948,7 +48147,7 @@ function summarizePreflight(preflight) {
         return preflight.ran && !(0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_0__/* .isBlocked */ .lT)(preflight) ? ['All preflight checks passed.'] : [];
     const lines = [{ ...first, label: 'Warning' }];
     if (others.length > 0)
-        lines.push(`See ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(others.length, 'more preflight warning')} below.`);
+        lines.push(`See ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(others.length, 'more preflight warning')} below.`);
     return lines;
 }
 function listPreflightWarnings({ results }) {
@@ -47964,7 +48163,7 @@ function listPreflightWarnings({ results }) {
     return texts.map((text) => ({ code: null, text }));
 }
 function preflightBlocks(preflight, summary) {
-    const warnings = (0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .listBlocks */ .ZV)('Preflight warnings', (0,_block_js__WEBPACK_IMPORTED_MODULE_1__/* .omitShownItems */ .TE)(listPreflightWarnings(preflight), summary));
+    const warnings = (0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .listBlocks */ .ZV)('Preflight warnings', (0,_block_js__WEBPACK_IMPORTED_MODULE_2__/* .omitShownItems */ .TE)(listPreflightWarnings(preflight), summary));
     if (!preflight.ran)
         return warnings;
     const rows = preflight.results.map((result) => [_preflight_check_js__WEBPACK_IMPORTED_MODULE_0__/* .CHECKS */ .ui[result.code].title, formatStatus(result), result.evidence]);
@@ -48154,6 +48353,7 @@ function selectFindings(plan) {
         risks: itemsOf('risks'),
         remedies: itemsOf('remedies'),
         remarks: itemsOf('remarks'),
+        background: itemsOf('background'),
         leftoverKeys: itemsOf('leftoverKeys'),
         nodeStates: notes.nodeStates ?? [],
     };
@@ -48189,6 +48389,8 @@ function withoutFix(notice) {
 function classifyNote(note) {
     if (note.isSituation)
         return 'situation';
+    if (note.isBackground)
+        return 'background';
     if (isHostNote(note))
         return 'warnings';
     const group = GROUP_BY_CODE[note.code];
@@ -48400,7 +48602,7 @@ function describeHowToApply(report, plan) {
     if (plan.refusals.length > 0)
         return [`The other changes can be applied. ${duration}`];
     const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-    if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.record?.awaited.length)
+    if (report.merge?.effect === 'other-branch' || awaitsReview || plan.basis?.record?.lacksPrerequisite)
         return [duration];
     const added = listHostsToInstall(report, plan);
     if (added.length > 0) {
@@ -48509,9 +48711,9 @@ function describeMergePrerequisite({ warnings, hosts }) {
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33378);
 /* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76250);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69549);
-/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59688);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69549);
+/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(59688);
 
 
 
@@ -48524,13 +48726,13 @@ function describeDisruption(plan, isObserved = true) {
 }
 function describePossibleRestarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent');
-    const containers = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'));
+    const containers = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'));
     const others = plan.basis?.mayRestart.filter((name) => !containers.includes(name)) ?? [];
     const sentences = [];
     if (containers.length > 0)
-        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
     if (others.length > 0)
-        sentences.push(`The apply may restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
+        sentences.push(`The apply may restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
     if (plan.basis?.record?.awaitsRemoval)
         sentences.push('If a removed host has come back, the apply stops k3s there.');
     return sentences;
@@ -48553,10 +48755,10 @@ function describeKnownDisruption(plan, nothing) {
     sentences.push(...describeKeptPods(plan), ...describeRepetitions(plan));
     const undrained = restarted.filter((host) => !drained.includes(host));
     if (undrained.length > 0)
-        sentences.push(`k3s restarts on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(undrained)} without a drain.`);
+        sentences.push(`k3s restarts on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(undrained)} without a drain.`);
     sentences.push(describeJobs(interrupted, affected.size));
     if (stopped.length > 0)
-        sentences.push(`k3s stops on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(stopped)}.`);
+        sentences.push(`k3s stops on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(stopped)}.`);
     const starts = describeStarts(plan);
     if (starts !== null)
         sentences.push(starts);
@@ -48567,6 +48769,8 @@ function describeNoDisruption(plan, nothing) {
         return 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
     }
     const starts = describeStarts(plan);
+    if (plan.drift && plan.mayRestart?.length)
+        return starts ?? 'The correction itself restarts no node.';
     if (starts === null)
         return `${nothing} restarts, and no jobs are interrupted.`;
     return `${starts} Nothing else restarts, and no jobs are interrupted.`;
@@ -48574,14 +48778,14 @@ function describeNoDisruption(plan, nothing) {
 function describeStarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent', 'add-server');
     const hosts = plan.impact.started.filter((host) => !added.includes(host));
-    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}, and starts again.`;
+    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)}, and starts again.`;
 }
 function describeKeptPods({ steps }) {
     const drains = steps.filter((step) => step.action === 'drain');
     const keeping = drains.filter(({ keepsBlocked }) => keepsBlocked);
     if (keeping.length === 0)
         return [];
-    const where = keeping.length === drains.length ? '' : ` on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
+    const where = keeping.length === drains.length ? '' : ` on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
     const tied = keeping.some(({ keepsTied }) => keepsTied) ? ', or if it fits no other node' : '';
     return [`A pod${where} stays and keeps running if its disruption budget refuses for two minutes${tied}.`];
 }
@@ -48595,9 +48799,9 @@ function describeRepetitions(plan) {
     const drainedTwice = plan.impact.drained.filter((host) => drainsByHost.get(host)?.length === 2 && !restartedTwice.includes(host));
     const sentences = [];
     if (restartedTwice.length > 0)
-        sentences.push(`k3s restarts twice on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(restartedTwice)}.`);
+        sentences.push(`k3s restarts twice on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(restartedTwice)}.`);
     if (drainedTwice.length > 0)
-        sentences.push(`A second drain follows on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(drainedTwice)}.`);
+        sentences.push(`A second drain follows on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(drainedTwice)}.`);
     return sentences;
 }
 function describeJobs(interrupted, affectedCount) {
@@ -48605,13 +48809,13 @@ function describeJobs(interrupted, affectedCount) {
         return 'Running GitHub Actions jobs may be interrupted.';
     if (interrupted.length === 0)
         return 'Running GitHub Actions jobs finish first.';
-    return `Running GitHub Actions jobs finish first, except on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(interrupted)}.`;
+    return `Running GitHub Actions jobs finish first, except on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(interrupted)}.`;
 }
 function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged)) {
         return 'Each node is drained in its turn, whether or not the command restarts k3s.';
     }
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(drained);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(drained);
     if (drained.length === 1)
         return `${names} is drained.`;
     const sequential = new Set([...restarted, ...(0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed'])]);
@@ -48622,7 +48826,7 @@ function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     }
     const restartsSameNodes = drained.join() === restarted.join();
     if (restartsSameNodes)
-        return `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
+        return `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
     const restarts = restarted.length > 1 ? `, and ${restarted.length} nodes restart` : '';
     return `${names} are drained${order}${restarts}.`;
 }
@@ -48647,7 +48851,7 @@ function describeAvailability({ steps, impact: { availability } }) {
 }
 function describeOutage(servers, steps) {
     const restart = servers.length === 1 ? 'restarts' : 'restart';
-    const outage = `The API is unavailable for about a minute while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(servers)} ${restart}.`;
+    const outage = `The API is unavailable for about a minute while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(servers)} ${restart}.`;
     if (!steps.some((step) => 'backsUp' in step))
         return outage;
     const backup = `${outage} Its SQLite datastore and token are first copied to a backup on that host`;
@@ -48667,7 +48871,7 @@ function describeFaultTolerance(availability, steps) {
     return `For about ${formatTypicalDuration(exposedSteps)}, any server failure makes the API unavailable.`;
 }
 function formatTypicalDuration(steps) {
-    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .typicalSecondsOf */ .V)(step), 0) / 60);
+    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .typicalSecondsOf */ .V)(step), 0) / 60);
     return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
 }
 
@@ -48928,7 +49132,11 @@ function describeWayBack(plan) {
 
 function listMergeNotices(report) {
     const history = [describeUnapplied, _state_record_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRecordedState */ .Nw];
-    const notices = [describeOtherBranch, describeMovedBase, ...((0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForHost */ .Ds)(report) ? history.toReversed() : history)];
+    const notices = [
+        describeOtherBranch,
+        describeMovedBase,
+        ...((0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForPrerequisite */ .vC)(report) ? history.toReversed() : history),
+    ];
     return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
 }
 function describeOtherBranch({ merge, plan }) {
@@ -48957,7 +49165,7 @@ function describeUnapplied(report) {
     const cause = `That change is from commit ${origin.slice(0, 12)}, ${state}.`;
     if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
         const again = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
-            action: 'Then run this check again.',
+            action: 'Then re-run this check.',
             cli: `Once a terminal has applied it, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', skippedBase?.slice(0, 12) ?? 'HEAD')} to this command.`,
         });
         return [
@@ -48966,7 +49174,7 @@ function describeUnapplied(report) {
         ];
     }
     if (awaitsReview) {
-        const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForReview */ .Ro)(report) ? ', and then this check again' : ' after the merge';
+        const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForReview */ .Ro)(report) ? ', and re-run this check' : ' after the merge';
         return [
             `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S).join(' ')}`,
             `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}${accept}. Otherwise, revert that commit.`,
@@ -49005,6 +49213,31 @@ function applyWithoutEdit() {
 
 /***/ }),
 
+/***/ 99513:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   I: () => (/* binding */ withNextRestarts),
+/* harmony export */   J: () => (/* binding */ describeNextRestarts)
+/* harmony export */ });
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80314);
+
+function describeNextRestarts(hosts = []) {
+    return hosts.length === 0 ? [] : [`The next apply may restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_0__/* .formatList */ .ki)(hosts, 20)}.`];
+}
+function withNextRestarts(summary, { mayRestart = [], impact, notes, drift }) {
+    const named = [
+        ...(summary.closing === undefined ? [] : impact.restarted),
+        ...notes.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : [])),
+    ];
+    if (drift !== undefined && mayRestart.every((name) => named.includes(name)))
+        return summary;
+    return { ...summary, body: [...summary.body, ...describeNextRestarts(mayRestart)] };
+}
+
+
+/***/ }),
+
 /***/ 19604:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -49017,12 +49250,12 @@ function applyWithoutEdit() {
 /* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50278);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69549);
-/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5690);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66835);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55975);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77503);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69549);
+/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5690);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66835);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55975);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77503);
 
 
 
@@ -49036,14 +49269,14 @@ const REASONS = [
     explainSkippedDriftCheck,
     explainEncryptedEdit,
     explainUnmanagedHosts,
-    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUnfinishedAdoption */ .n)(plan),
+    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinishedAdoption */ .n)(plan),
     explainVersionChange,
     explainPossibleAdoption,
     explainNeedlessRejoin,
     explainMatchingHosts,
 ];
 function explainNoSteps(report, plan) {
-    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_4__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
+    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
 }
 function findReason(report, plan) {
     for (const reason of REASONS) {
@@ -49056,7 +49289,7 @@ function findReason(report, plan) {
 function describeUnchangedClusters(report, plans) {
     if (plans.length === 0)
         return [];
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
     if (!plans.some((plan) => comparesNothing(report, plan)))
         return [`Nothing to do in ${names}.`];
     return [`No hosts were compared, and there is no edit to plan in ${names}.`, suggestDryRun()];
@@ -49083,7 +49316,7 @@ function explainSkippedDriftCheck(report, { cluster }) {
 function explainEncryptedEdit(_report, { cluster }) {
     if (!cluster.warnings.some(({ code }) => code === 'encrypted-edit'))
         return null;
-    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(cluster)}`;
+    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
 }
 function explainUnmanagedHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== false)
@@ -49093,12 +49326,12 @@ function explainUnmanagedHosts(report, plan) {
 function explainVersionChange(report, plan) {
     const { cluster } = plan;
     const changes = cluster.versionChanges ?? [];
-    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(hosts.length, 'host')}`);
+    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(plan, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(versions), report.plan.observed)}`;
+    return `No role changes. ${describeVersionChanges(plan, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
 function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis }, changes, versions, isObserved) {
     if (changes.every(({ to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to ?? '') === null))
@@ -49134,11 +49367,11 @@ function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
 function explainMatchingHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== true)
         return null;
-    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .isHostNote */ .Di)(note) || note.code === 'hosts-headscale');
+    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .isHostNote */ .Di)(note) || note.code === 'hosts-headscale');
     const exceptions = [...new Set(notes.flatMap(({ hosts }) => hosts))];
     if (exceptions.length === 0)
         return describeNothingToDo(report, plan, 'every host matches the inventory');
-    return describeNothingToDo(report, plan, `every host except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
+    return describeNothingToDo(report, plan, `every host except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
 }
 function explainByEdit(report, plan) {
     const { cluster, base, changes } = plan;
@@ -49148,12 +49381,12 @@ function explainByEdit(report, plan) {
         return describeNothingToDo(report, plan, describeSameInventory(report, plan));
     if (hasUnreadableBase(plan) && (base === null || changes.length === 0)) {
         const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
-        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(cluster)}`;
+        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
     }
     if (base === null)
         return describeNothingToDo(report, plan, 'there is no base commit to compare with');
     if (changes.length > 0)
-        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describePurpose */ .S)(plan)} No steps are needed on the hosts.`;
+        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .S)(plan)} No steps are needed on the hosts.`;
     return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
 }
 function describeSameInventory({ plan: { inventory, head } }, { base }) {
@@ -49163,12 +49396,13 @@ function describeSameInventory({ plan: { inventory, head } }, { base }) {
     return `${unchanged} since the last commit (use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
 }
 function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
-    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_4__/* .describePossibleRestarts */ .F5)(plan).length > 0)
+    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan).length > 0)
         return 'No role changes.';
-    if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.awaited.length)
+    if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.lacksPrerequisite)
         return `Otherwise there is nothing to do: ${why}.`;
-    const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
-    return `${lead} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(plan.cluster)}`;
+    if (comparesNothing(report, plan))
+        return `No hosts were compared, and ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
+    return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
 }
 function describeNotEnabled({ name }) {
     return `fleet_role_enabled is not true, so fleet-role does not manage ${name}`;
@@ -49375,15 +49609,21 @@ function describeHostGoals(plan) {
 /* harmony export */   Nw: () => (/* binding */ describeRecordedState),
 /* harmony export */   d$: () => (/* binding */ formatRecordTimes)
 /* harmony export */ });
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80314);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(61042);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77503);
+/* harmony import */ var _diagnosis_cluster_stale_commit_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31711);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61042);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77503);
+
 
 
 
 
 function describeRecordedState({ plan: { clusters } }) {
+    const offBranch = clusters.flatMap(({ basis }) => basis?.record?.offBranch ?? []);
+    const applied = offBranch.find(({ isInMerge }) => isInMerge !== 'yes') ?? offBranch[0];
+    if (applied !== undefined)
+        return describeOffBranchCommit(applied);
     if (clusters.some(isRefusedRepair))
         return [
             'The apply of this merge is refused, but the repair may need its edit.',
@@ -49391,19 +49631,32 @@ function describeRecordedState({ plan: { clusters } }) {
         ];
     const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
     if (waiting !== undefined) {
-        const hosts = waiting.basis?.record?.awaited ?? [];
-        const [is, it] = hosts.length > 1 ? ['are', 'they are'] : ['is', 'it is'];
+        const { awaited: hosts = [], areUnreachable } = waiting.basis?.record ?? {};
+        const [was, it] = hosts.length > 1 ? ['were', 'they are'] : ['was', 'it is'];
         return [
-            `The apply of this merge is refused while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(hosts)} ${is} unavailable.`,
-            `That was so at ${formatRecordTimes([waiting])}, but the plan below assumes that ${it} back. For the fix, and for a new record, ${adviseStatus()}`,
+            `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} ${was} ${areUnreachable ? 'unreachable' : 'unusable'} at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
+            `${areUnreachable ? `Once ${it} back` : 'A status shows the fix. After that fix'}, ${adviseStatus()}`,
         ];
     }
     const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);
     if (plan === undefined)
         return null;
     return [
-        `Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_1__/* .describePurpose */ .S)(plan)}`,
+        `Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)(plan)}`,
         `The nodes lacked it at ${formatRecordTimes([plan])}.`,
+    ];
+}
+function describeOffBranchCommit({ commit, isInMerge }) {
+    const last = `the last applied commit, ${commit.slice(0, 12)}`;
+    if (isInMerge === 'yes')
+        return [
+            `Merge this without squashing or rebasing, because it has ${last}.`,
+            'Every apply of the fleet branch is refused until that branch has this commit.',
+        ];
+    const push = isInMerge === 'unknown' ? 'If that commit was never pushed, push it from the clone that applied it. ' : '';
+    return [
+        `The apply of this merge is refused, because it lacks ${last}.`,
+        `${push}Merge that commit into the fleet branch without squashing or rebasing, and update this branch. ${(0,_diagnosis_cluster_stale_commit_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseIfSquashed */ .o0)()} After that apply, ${adviseStatus()}`,
     ];
 }
 function isRefusedRepair({ basis }) {
@@ -49424,12 +49677,12 @@ function describeDoubt(plan) {
     ];
 }
 function formatRecordTimes(plans) {
-    const times = plans.flatMap(({ basis }) => (basis?.record ? (0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTime */ .fU)(basis.record.takenAt / 1000) : []));
-    return times.length === 0 ? null : (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)([...new Set(times)]);
+    const times = plans.flatMap(({ basis }) => (basis?.record ? (0,_text_time_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTime */ .fU)(basis.record.takenAt / 1000) : []));
+    return times.length === 0 ? null : (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)([...new Set(times)]);
 }
 function adviseStatus() {
-    return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
-        action: `run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}, and then this check again.`,
+    return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
+        action: `run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}, and re-run this check.`,
         cli: 'run the workflow on GitHub in the mode status, and then this command again.',
     });
 }
@@ -49441,6 +49694,8 @@ function adviseStatus() {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   H0: () => (/* binding */ isRefused),
+/* harmony export */   Nk: () => (/* binding */ isStoppedByRefusal),
 /* harmony export */   RQ: () => (/* binding */ describeCourseOfRefusedRun),
 /* harmony export */   cj: () => (/* binding */ nameChangesDespiteRefusals),
 /* harmony export */   m1: () => (/* binding */ listChangedHosts),
@@ -49451,11 +49706,11 @@ function adviseStatus() {
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33378);
 /* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76250);
 /* harmony import */ var _preflight_check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43719);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69549);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60975);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(55975);
-/* harmony import */ var _unfinished_run_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(91268);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69549);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(60975);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(55975);
+/* harmony import */ var _unfinished_run_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(91268);
 
 
 
@@ -49469,7 +49724,7 @@ function adviseStatus() {
 const HOLDS_ALL_STEPS = ['plan-differs', 'earlier-cluster', 'unconfirmed'];
 function listTakenSteps(report, plan) {
     const { steps, preflight, refusals, parts } = plan;
-    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report))
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .gl)(report))
         return steps.filter(({ state }) => state === 'done');
     const isOnlyShown = plan.preview || report.isDraft || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[report.plan.mode].report === 'drift';
     if (isOnlyShown)
@@ -49489,26 +49744,28 @@ function listChangedHosts(report, plan) {
 }
 function nameChangesDespiteRefusals(report) {
     const { clusters } = report.plan;
-    const isRefused = clusters.some((plan) => !plan.cluster.valid || isStoppedByRefusal(plan));
-    const hosts = isRefused && report.isFinished ? clusters.flatMap((plan) => listChangedHosts(report, plan)) : [];
+    const hosts = isRefused(report) && report.isFinished ? clusters.flatMap((plan) => listChangedHosts(report, plan)) : [];
     if (hosts.length === 0)
         return [];
-    return [`${(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report) ? 'Partly done: changed' : 'Would still change'} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)}.`];
+    return [`${(0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .gl)(report) ? 'Partly done: changed' : 'Would still change'} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .formatList */ .ki)(hosts)}.`];
+}
+function isRefused({ plan: { clusters } }) {
+    return clusters.some((plan) => !plan.cluster.valid || isStoppedByRefusal(plan));
 }
 function isStoppedByRefusal({ refusals }) {
     return refusals.some(({ defers }) => !defers);
 }
 function describeChangesDespiteRefusals(report, plan) {
-    if (!isStoppedByRefusal(plan) || (0,_unfinished_run_js__WEBPACK_IMPORTED_MODULE_7__/* .isUnfinished */ .ui)(report) || listChangedHosts(report, plan).length === 0)
+    if (!isStoppedByRefusal(plan) || (0,_unfinished_run_js__WEBPACK_IMPORTED_MODULE_8__/* .isUnfinished */ .ui)(report) || listChangedHosts(report, plan).length === 0)
         return [];
     const steps = listTakenSteps(report, plan);
-    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report))
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .gl)(report))
         return [`Partly done: this run ${describeEffects(steps, 'past')}.`];
     const still = `${nameRun(report)} still ${describeEffects(steps, 'present')}.`;
     if (!report.plan.observed)
         return [`If its preflight checks pass, ${still}`];
     const isRepair = (0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_4__/* .isBlocked */ .lT)(plan.preflight) && plan.parts === undefined;
-    return [isRepair ? `A failed check does not block a repair, so ${still}` : (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .capitalize */ .ZH)(still)];
+    return [isRepair ? `A failed check does not block a repair, so ${still}` : (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_5__/* .capitalize */ .ZH)(still)];
 }
 function nameRun({ plan: { mode } }) {
     if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].run === 'recovery')
@@ -49518,13 +49775,13 @@ function nameRun({ plan: { mode } }) {
 function describeCourseOfRefusedRun(report, plan) {
     const { preflight, refusals } = plan;
     const { mode, observed } = report.plan;
-    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report) || !observed || refusals.length === 0 || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].report === 'drift')
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .gl)(report) || !observed || refusals.length === 0 || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].report === 'drift')
         return '';
     const blocked = (0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_4__/* .isBlocked */ .lT)(preflight);
-    const sentences = blocked ? [] : [...(0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan)];
+    const sentences = blocked ? [] : [...(0,_impact_js__WEBPACK_IMPORTED_MODULE_7__/* .describeAvailability */ .ZL)(plan)];
     const retryableCodes = listRetryableCodes(refusals);
     if (retryableCodes.length > 0) {
-        sentences.push(describeWait((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .capitalize */ .ZH)(nameRun(report)), retryableCodes));
+        sentences.push(describeWait((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_5__/* .capitalize */ .ZH)(nameRun(report)), retryableCodes));
     }
     else if (!blocked && (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_3__/* .hasGoal */ .st)(plan, 'restore-quorum')) {
         sentences.push('Once the API responds, it plans again and makes every change that is not refused.');
@@ -49536,7 +49793,7 @@ function listRetryableCodes(refusals) {
     return [...new Set(retryable.map((refusal) => ((0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .findCausingRefusal */ .cK)(refusal, refusals) ?? refusal).code))];
 }
 function describeWait(subject, codes) {
-    const list = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(codes.map((code) => `[${code}]`));
+    const list = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .formatList */ .ki)(codes.map((code) => `[${code}]`));
     if (codes.length === 1)
         return `${subject} waits for the refusal ${list} to clear, and continues if it does.`;
     return `${subject} waits for the refusals ${list} to clear, and continues if they do.`;
@@ -49592,7 +49849,7 @@ function describeEffects(steps, tense) {
         hosts.push(host);
         hostsByEffect.set(words, hosts);
     }
-    const phrases = [...hostsByEffect].map(([words, hosts]) => `${words} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)}`);
+    const phrases = [...hostsByEffect].map(([words, hosts]) => `${words} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .formatList */ .ki)(hosts)}`);
     if (phrases.length < 2)
         return phrases.join('');
     return `${phrases.slice(0, -1).join(', ')}, and ${phrases.at(-1)}`;
@@ -49628,6 +49885,8 @@ var lists = __webpack_require__(80314);
 var impact = __webpack_require__(55975);
 // EXTERNAL MODULE: ./lib/report/summary/purpose.js
 var purpose = __webpack_require__(77503);
+// EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
+var steps_despite_refusals = __webpack_require__(34173);
 // EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
 var unfinished_run = __webpack_require__(91268);
 // EXTERNAL MODULE: ./lib/report/verdict.js
@@ -49641,12 +49900,19 @@ var verdict = __webpack_require__(60975);
 
 
 
+
+
 const RELEASE_PAGES = 'https://github.com/k3s-io/k3s/releases/tag/';
 function summarizeApplyAndUpgrade(report, plan, parts, findings) {
     const { apply, upgrade } = parts;
     if (upgrade.refusals.length > 0 && !(0,unfinished_run/* isUnfinished */.ui)(report)) {
-        const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)];
-        return { body };
+        const body = [...findings.firstFinding, describeRefused(upgrade)];
+        if (apply.steps.length === 0 || (0,verdict/* executesSteps */.gl)(report))
+            return { body };
+        const others = `The apply still makes its other changes: ${(0,purpose/* describePurpose */.S)(apply)}`;
+        const possible = report.plan.observed ? [] : (0,impact/* describePossibleRestarts */.F5)(plan);
+        const despiteRefusals = (0,steps_despite_refusals/* listChangedHosts */.m1)(report, upgrade).length === 0 ? [] : undefined;
+        return { body: [...body, others, ...possible], despiteRefusals };
     }
     if ((0,verdict/* executesSteps */.gl)(report) || (0,unfinished_run/* isUnfinished */.ui)(report))
         return (0,commands_apply/* summarizeApply */.IM)(report, plan, findings);
@@ -49663,13 +49929,6 @@ function describeRefused(upgrade) {
         ? 'The apply upgrades no node.'
         : `The upgrade cannot finish: ${(0,purpose/* describePurpose */.S)(upgrade)}`;
 }
-function describeOtherChanges(report, apply) {
-    if (apply.steps.length === 0)
-        return [];
-    return [
-        `${(0,verdict/* executesSteps */.gl)(report) ? 'Applied' : 'The apply still makes its other changes'}: ${(0,purpose/* describePurpose */.S)(apply)}`,
-    ];
-}
 function describeImpact(report, { apply, upgrade }) {
     const hasOtherChanges = apply.steps.length > 0;
     const lines = [...(0,impact/* describeOwnDisruption */.XN)(apply), ...(0,impact/* describeAvailability */.ZL)(apply)];
@@ -49680,16 +49939,19 @@ function describeImpact(report, { apply, upgrade }) {
     const isOrderOpen = !report.plan.observed || hasOtherChanges;
     const servers = upgrade.impact.availability?.restartedVoters ?? [];
     if (isOrderOpen && servers.length > 1)
-        lines.push('The server that leads etcd by then is upgraded after the others.');
+        lines.push((0,block/* backgroundLine */.NP)('The server that leads etcd by then is upgraded after the others.'));
     if (report.plan.observed && !upgrade.preflight.ran)
         lines.push("The upgrade's checks of the hosts run after the other changes.");
     return [...lines, 'Do not run your playbook with the new version until the upgrade has finished.'];
 }
 function describeReleases({ previousVersions, versions }, followsChanges) {
+    const replaced = previousVersions.filter((each) => versions.some((version) => (0,k3s_version/* versionsDiffer */.Oi)(each, version)));
+    if (replaced.length === 0)
+        return [];
     const subject = followsChanges ? 'Then k3s' : 'k3s';
     const urls = versions.map((version) => `${RELEASE_PAGES}${(0,k3s_version/* releaseOf */.l7)(version)}`);
     return [
-        `${subject} changes from ${(0,lists/* formatList */.ki)(previousVersions)} to ${(0,lists/* formatList */.ki)(versions)}.`,
+        `${subject} changes from ${(0,lists/* formatList */.ki)(replaced)} to ${(0,lists/* formatList */.ki)(versions)}.`,
         ...urls.map((url) => ({ code: null, text: `Release notes: ${url}`, url })),
     ];
 }
@@ -49708,6 +49970,8 @@ var preflight = __webpack_require__(35608);
 var select_findings = __webpack_require__(66835);
 // EXTERNAL MODULE: ./lib/report/summary/how-to-apply.js
 var how_to_apply = __webpack_require__(72596);
+// EXTERNAL MODULE: ./lib/report/summary/next-restarts.js
+var next_restarts = __webpack_require__(99513);
 // EXTERNAL MODULE: ./lib/report/summary/no-steps.js
 var no_steps = __webpack_require__(19604);
 // EXTERNAL MODULE: ./lib/report/summary/node-states.js
@@ -49716,9 +49980,8 @@ var node_states = __webpack_require__(3672);
 var parts = __webpack_require__(11951);
 // EXTERNAL MODULE: ./lib/report/summary/state-record.js
 var state_record = __webpack_require__(79928);
-// EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
-var steps_despite_refusals = __webpack_require__(34173);
 ;// CONCATENATED MODULE: ./lib/report/summary/summary.js
+
 
 
 
@@ -49782,10 +50045,10 @@ function summarize(report, plan, findings) {
         return summarizeInvalidInventory(plan);
     const situationLines = (0,select_findings/* selectFindings */.RN)(plan).situation;
     if (situationLines.length > 0)
-        return summarizeSituation(report, plan, situationLines);
-    const summary = summarizeByGoal(report, plan, findings);
+        return (0,next_restarts/* withNextRestarts */.I)(summarizeSituation(report, plan, situationLines), plan);
+    const summary = (0,next_restarts/* withNextRestarts */.I)(summarizeByGoal(report, plan, findings), plan);
     const body = [...summary.body, ...(0,state_record/* describeDoubt */.Me)(plan)];
-    return { ...summary, body, despiteRefusals: (0,steps_despite_refusals/* describeChangesDespiteRefusals */.yV)(report, plan) };
+    return { ...summary, body, despiteRefusals: summary.despiteRefusals ?? (0,steps_despite_refusals/* describeChangesDespiteRefusals */.yV)(report, plan) };
 }
 function summarizeSituation(report, plan, situationLines) {
     if (isStaleWithoutDrift(plan))
@@ -49857,11 +50120,11 @@ function showFirstAndCountOthers(items, label, noun) {
 /* harmony export */   ui: () => (/* binding */ isUnfinished),
 /* harmony export */   vk: () => (/* binding */ describeCancellation)
 /* harmony export */ });
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69549);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66835);
-/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59688);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60975);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77503);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69549);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66835);
+/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59688);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(60975);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77503);
 
 
 
@@ -49878,31 +50141,31 @@ function countDoneSteps(steps) {
     return steps.filter(({ state }) => state === 'done').length;
 }
 function hasStoppedShort(report, { steps, refusals }) {
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .gl)(report) || !report.isFinished)
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .executesSteps */ .gl)(report) || !report.isFinished)
         return false;
     return isInterrupted(report) || refusals.length > 0 || countDoneSteps(steps) < steps.length;
 }
 function describeCancellation(report) {
     const steps = report.plan.clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
     const done = countDoneSteps(steps);
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .gl)(report) || done === 0)
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .executesSteps */ .gl)(report) || done === 0)
         return 'Cancelled.';
-    const hasFailed = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .listReportedFailures */ .h0)(report).length > 0;
-    return `Cancelled after ${hasFailed ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(done, 'step') : `${done} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(steps.length, 'step')}`}.`;
+    const hasFailed = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .listReportedFailures */ .h0)(report).length > 0;
+    return `Cancelled after ${hasFailed ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(done, 'step') : `${done} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(steps.length, 'step')}`}.`;
 }
 function describeProgress({ waitsFor }, plan) {
     const { steps } = plan;
-    const completed = `Completed ${countDoneSteps(steps)} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(steps.length, 'step')}.`;
-    const running = steps.filter(({ state }) => state === 'running').map(_step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStep */ .E);
+    const completed = `Completed ${countDoneSteps(steps)} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(steps.length, 'step')}.`;
+    const running = steps.filter(({ state }) => state === 'running').map(_step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__/* .describeStep */ .E);
     const lines = [
-        (0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)(plan),
+        (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan),
         running.length === 0 ? completed : `${completed} In progress: ${running.join('. ')}.`,
     ];
     if (waitsFor !== null)
-        lines.push((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .sentence */ .em)(waitsFor));
+        lines.push((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .sentence */ .em)(waitsFor));
     const next = steps.find(({ state }) => state === 'to-come');
     if (next !== undefined)
-        lines.push(`Next: ${(0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStep */ .E)(next)}.`);
+        lines.push(`Next: ${(0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__/* .describeStep */ .E)(next)}.`);
     return lines;
 }
 function describeWork(report, plan) {
@@ -49911,10 +50174,10 @@ function describeWork(report, plan) {
         const purpose = part.purpose.filter(({ kind }) => kind !== 'roll-back' && (kind !== 'upgrade' || report.cancelled));
         if (purpose.length === 0 || part.steps.length === 0)
             return [];
-        const work = (0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)({ ...part, purpose });
+        const work = (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)({ ...part, purpose });
         if (countDoneSteps(part.steps) < part.steps.length)
             return `Unfinished: ${work}`;
-        return parts.length > 1 || report.plan.clusters.length > 1 ? `Applied: ${work}` : [];
+        return parts.length > 1 || report.plan.clusters.length > 1 ? `Finished: ${work}` : [];
     });
 }
 
@@ -49925,9 +50188,9 @@ function describeWork(report, plan) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ds: () => (/* binding */ failsForHost),
 /* harmony export */   Ro: () => (/* binding */ failsForReview),
 /* harmony export */   gl: () => (/* binding */ executesSteps),
+/* harmony export */   vC: () => (/* binding */ failsForPrerequisite),
 /* harmony export */   zG: () => (/* binding */ computeVerdict)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_views_drift_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38199);
@@ -49945,7 +50208,7 @@ function computeVerdict(report) {
     const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
     if (failures.length > 0 || cancelled)
         results.add('failed');
-    if (failsForReview(report) || failsForHost(report))
+    if (failsForReview(report) || failsForPrerequisite(report))
         results.add('refused');
     const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
     const steps = plan.clusters.flatMap((cluster) => cluster.steps);
@@ -49978,9 +50241,9 @@ function failsForReview(report) {
     const { unapplied } = report;
     return editsInventory(report) && unapplied !== 'unknown' && unapplied?.awaitsReview === true && unapplied.isBaseValid;
 }
-function failsForHost(report) {
+function failsForPrerequisite(report) {
     const records = report.plan.clusters.flatMap(({ basis }) => basis?.record ?? []);
-    return editsInventory(report) && records.some(({ awaited, mayBeRepair }) => awaited.length > 0 && !mayBeRepair);
+    return (editsInventory(report) && records.some(({ lacksPrerequisite, mayBeRepair }) => lacksPrerequisite && !mayBeRepair));
 }
 function editsInventory({ sameInventory, isDraft }) {
     return !sameInventory && !isDraft;
@@ -51918,6 +52181,9 @@ class HostFacts {
     }
     get keepsExiting() {
         return this.service(this.host.role)?.isCrashLooping === true;
+    }
+    get exitLine() {
+        return this.#state.observed.exitLines?.get(this.name) ?? null;
     }
     get wasStarted() {
         return this.doneSteps.some(_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsService */ .xv);
@@ -54960,9 +55226,12 @@ function isSecretName(name) {
 /* harmony export */   PC: () => (/* binding */ splitSentences),
 /* harmony export */   U9: () => (/* binding */ count),
 /* harmony export */   ZH: () => (/* binding */ capitalize),
+/* harmony export */   _T: () => (/* binding */ ENCLOSED),
 /* harmony export */   em: () => (/* binding */ sentence),
 /* harmony export */   qi: () => (/* binding */ firstSentence)
 /* harmony export */ });
+/* harmony import */ var _code_spans_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(20698);
+
 function count(number, noun) {
     return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
@@ -54972,9 +55241,10 @@ function sentence(text) {
 function capitalize(text) {
     return text.replace(/^./, (letter) => letter.toUpperCase());
 }
-const SENTENCE_END = /"[^"]*"|\([^()]*\)|\b(?:e\.g|i\.e)\.|([.?!])\s+/g;
+const ENCLOSED = String.raw `${_code_spans_js__WEBPACK_IMPORTED_MODULE_0__/* .CODE_SPAN */ .$p}|"[^"]*"|\([^()]*\)`;
+const SENTENCE_END = new RegExp(String.raw `${ENCLOSED}|\b(?:e\.g|i\.e)\.|(?<mark>[.?!])\s+`, 'g');
 function splitSentences(text) {
-    const ends = [...text.matchAll(SENTENCE_END)].filter(([, mark]) => mark !== undefined).map(({ index }) => index + 1);
+    const ends = [...text.matchAll(SENTENCE_END)].filter(({ groups }) => groups?.mark).map(({ index }) => index + 1);
     return [0, ...ends].map((start, position) => text.slice(start, ends[position]).trim()).filter((each) => each !== '');
 }
 function firstSentence(text) {

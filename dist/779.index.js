@@ -343,14 +343,14 @@ function commandFor(...args) {
 /* harmony export */   $0: () => (/* binding */ IN_TERMINAL),
 /* harmony export */   RY: () => (/* binding */ hasField),
 /* harmony export */   Tw: () => (/* binding */ currentWorkflow),
+/* harmony export */   UW: () => (/* binding */ FORM_MENTION),
+/* harmony export */   VO: () => (/* binding */ describeFields),
 /* harmony export */   eG: () => (/* binding */ describeInput),
 /* harmony export */   nE: () => (/* binding */ markAsOnlyPlanning),
 /* harmony export */   qk: () => (/* binding */ isManualRun),
 /* harmony export */   rJ: () => (/* binding */ IN_WORKFLOW_FILE),
 /* harmony export */   t8: () => (/* binding */ APPLY_RUN),
 /* harmony export */   vL: () => (/* binding */ describeCommand),
-/* harmony export */   vV: () => (/* binding */ namesForm),
-/* harmony export */   wg: () => (/* binding */ describeForm),
 /* harmony export */   yX: () => (/* binding */ setWorkflow)
 /* harmony export */ });
 const APPLY_RUN = { mode: 'apply', host: '' };
@@ -414,17 +414,14 @@ function describeInput({ run }, input) {
     const selection = selectRun(input[0] === 'rollout' ? APPLY_RUN : run);
     return `${format(field)} in the workflow's form (${format(selection)})`;
 }
-function namesForm(text) {
-    return /[Tt]he workflow(?:'s form)? \(`mode: /.test(text);
-}
-function describeForm({ formUrl }, text) {
-    const sentences = [`The workflow's form is under "Run workflow" at ${formUrl}.`];
+const FORM_MENTION = /[Tt]he workflow(?:'s form)?(?= \(`mode: )/;
+function describeFields(text) {
+    const sentences = [];
     if (text.includes('`force: true`'))
-        sentences.push('Its box `force` is the input `force-unreachable`.');
+        sentences.push("The form's box `force` is the input `force-unreachable`.");
     if (text.includes('`rollout: true`'))
-        sentences.push('Its box `rollout` is `rollout: all`, which also restarts agents whose guards are not active.');
-    sentences.push('In a workflow without that form, set these inputs of the action.');
-    return sentences.join(' ');
+        sentences.push("The form's box `rollout` is `rollout: all`, which also restarts agents whose guards are not active.");
+    return sentences;
 }
 function selectRun({ mode, host }) {
     const run = [['mode', mode]];
@@ -769,7 +766,9 @@ function wrapCommand(command, columns, indent) {
 /* harmony export */   zB: () => (/* binding */ escapeForLog)
 /* harmony export */ });
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
+/* harmony import */ var _text_code_spans_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20698);
 /* harmony import */ var _unbreakable_text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98707);
+
 
 
 const NAME_LIMIT = 200;
@@ -790,29 +789,20 @@ function code(text, limit = NAME_LIMIT) {
     const shown = escapeInvisible(text, limit)
         .replace(/\\\|/g, '\\\\x7c')
         .replace(/\|/g, '\\|');
-    if (shown.trim() === '')
-        return '`""`';
-    const longest = Math.max(0, ...(shown.match(/`+/g) ?? []).map((run) => run.length));
-    const fence = '`'.repeat(longest + 1);
-    const space = longest > 0 ? ' ' : '';
-    return `${fence}${space}${shown}${space}${fence}`;
+    return (0,_text_code_spans_js__WEBPACK_IMPORTED_MODULE_2__/* .codeSpan */ .SS)(shown.trim() === '' ? '""' : shown);
 }
 function escapeProse(text) {
     return escapeProseWithLinks(text, new Map());
 }
 function escapeProseWithLinks(text, links) {
-    const parts = escapeInvisible(text).split('`');
+    const parts = escapeInvisible(text).split(new RegExp(_text_code_spans_js__WEBPACK_IMPORTED_MODULE_2__/* .CODE_SPAN */ .$p));
     let markdown = '';
     for (const [index, part] of parts.entries()) {
-        const isAfterOpeningBacktick = index % 2 === 1;
-        const hasClosingBacktick = index < parts.length - 1;
-        let piece;
-        if (!isAfterOpeningBacktick)
+        let piece = '';
+        if (index % 3 === 0)
             piece = escapeWords(part, markdown === '', links);
-        else if (hasClosingBacktick)
-            piece = part.trim() === '' ? '' : code(part, SENTENCE_LIMIT);
-        else
-            piece = escapeWords(`\`${part}`, false, links);
+        else if (index % 3 === 2 && part.trim() !== '')
+            piece = code(part.replace(/^ (.*) $/, '$1'), SENTENCE_LIMIT);
         markdown += markdown.endsWith('`') && piece.startsWith('`') ? ` ${piece}` : piece;
     }
     return markdown.trim();
@@ -921,7 +911,10 @@ var formats_escape = __webpack_require__(98662);
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var remedy = __webpack_require__(26884);
+// EXTERNAL MODULE: ./lib/text/code-spans.js
+var code_spans = __webpack_require__(20698);
 ;// CONCATENATED MODULE: ./lib/report/formats/find-commands.js
+
 
 
 const WORD_PART = String.raw `[\w@%+=:,./-]|\\.|'[^'\n]*'|"'+"`;
@@ -933,11 +926,12 @@ const FLAG = `--(?:${SWITCHES}|rollout(?: all)?|snapshot ${OPERAND})`;
 const QUOTED_CALL = new RegExp(String.raw `(["\x60])fleet-role ${SUBCOMMAND}(?: ${OPERAND})?(?: ${FLAG})*\1`, 'u');
 function findCommand(text, { actions, fallback = [] } = remedy/* MANUAL */.vE) {
     const candidates = (0,remedy/* formatActionCommands */._5)([...actions, ...fallback]).map(({ command }) => `"${command}"`);
-    const call = QUOTED_CALL.exec(text);
+    const searched = text.replace(new RegExp(code_spans/* CODE_SPAN */.$p, 'g'), (span) => span.replace(/(?!^)["`](?!$)/g, ' '));
+    const call = QUOTED_CALL.exec(searched);
     if (call !== null)
         candidates.push(call[0]);
     const [first] = candidates
-        .map((quoted) => ({ quoted, start: text.indexOf(quoted) }))
+        .map((quoted) => ({ quoted, start: searched.indexOf(quoted) }))
         .filter(({ start }) => start >= 0)
         .sort((a, b) => a.start - b.start || b.quoted.length - a.quoted.length);
     if (first === undefined)
@@ -1035,6 +1029,8 @@ function detachCommand(before, after) {
 /* harmony export */   ce: () => (/* binding */ splitIntoWords),
 /* harmony export */   u_: () => (/* binding */ TEMPLATE_SETTING)
 /* harmony export */ });
+/* harmony import */ var _text_code_spans_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(20698);
+
 const PROGRAMS = [
     'ansible-[a-z]+',
     'cd',
@@ -1064,14 +1060,37 @@ const CLOSING_QUOTE = String.raw `(?<![ =])\k<quote>(?!')`;
 const QUOTED_COMMAND = `${OPENING_QUOTE}${FIRST_WORD} ${ARGUMENTS}${CLOSING_QUOTE}`;
 const TEMPLATE_SETTING = String.raw `\w+(?:: |=)"\{\{ [^\n]*? \}\}"`;
 const KNOWN_HOSTS_LINE = String.raw `"\S+ (?:ssh|ecdsa|sk)-\S+ [\w+/=]+"`;
+const LOG_LINE = `(?<=logged: )${_text_code_spans_js__WEBPACK_IMPORTED_MODULE_0__/* .CODE_SPAN */ .$p}`;
 const MANUAL_PAGE = String.raw `(?<!\S)(?:'/[^'\n]*|\S*)/docs/[\w-]+\.md\S*`;
-const UNBREAKABLE = new RegExp(String.raw `(?:${QUOTED_COMMAND}|${TEMPLATE_SETTING})\S*|${KNOWN_HOSTS_LINE}|${MANUAL_PAGE}`);
+const UNBREAKABLE = new RegExp(String.raw `(?:${LOG_LINE}|${QUOTED_COMMAND}|${TEMPLATE_SETTING})\S*|${KNOWN_HOSTS_LINE}|${MANUAL_PAGE}`);
 const WORDS = new RegExp(String.raw `${UNBREAKABLE.source}|\S+`, 'g');
 function hasUnbreakableText(line) {
     return UNBREAKABLE.test(line);
 }
 function splitIntoWords(text) {
     return text.match(WORDS) ?? [];
+}
+
+
+/***/ }),
+
+/***/ 20698:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $p: () => (/* binding */ CODE_SPAN),
+/* harmony export */   SS: () => (/* binding */ codeSpan),
+/* harmony export */   zH: () => (/* binding */ quoteLogLine)
+/* harmony export */ });
+const CODE_SPAN = String.raw `(?<!\x60)(?<fence>\x60+)(?!\x60)(?<content>[^\n]+?)(?<!\x60)\k<fence>(?!\x60)`;
+function codeSpan(text) {
+    const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map((run) => run.length));
+    const fence = '`'.repeat(longest + 1);
+    const space = longest > 0 ? ' ' : '';
+    return `${fence}${space}${text}${space}${fence}`;
+}
+function quoteLogLine(line) {
+    return `logged: ${codeSpan(line)}`;
 }
 
 

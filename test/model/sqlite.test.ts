@@ -78,6 +78,16 @@ test('without its Compose service, the old container is not started again', asyn
   expect(problem.remedy.actions).toEqual([{ kind: 'status' }]);
 });
 
+test('after "docker compose down", the advice creates the container before any command needs its name', async () => {
+  const world = await growing(MIGRATION_FAULTS[0], false);
+  await world.run(APPLY);
+  world.state = events.composeDown(world.state, 'n1');
+  const problem = (await errorsOf(world)).find(({ code }) => code === 'unfinished-migration');
+  expect(problem.remedy.actions.map(({ kind }) => kind)).toEqual(['start', 'status']);
+  await followAdvice(world);
+  expect(votersOf(world.state, 0).map(({ host }) => host)).toEqual(['n1', 'n2', 'n3']);
+});
+
 test('a migration that ends in any other crash loop links the way back', async () => {
   const world = await growing();
   const { plan } = await world.run(APPLY, {

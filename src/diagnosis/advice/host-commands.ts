@@ -192,15 +192,18 @@ export function returnToSqlite(host: HostFacts): readonly RemedyAction[] | null 
     return [undo(stop.command, move, 'rm -f /etc/github-runner/join.env'), startService(host, 'server')];
   const recreate = current?.recreateCommands?.server;
   if (recreate === undefined) return null;
-  const docker = shellWords(dockerCommand(host.host));
+  const start: HostCommand = { kind: 'start', host: name, role: 'server', command: recreate };
   const container = shellWords([host.service('server')?.name ?? '']);
+  // The data is reached through the container. After `docker compose down`, the next status has the other commands.
+  if (!host.service('server')?.name) return [start];
+  const docker = shellWords(dockerCommand(host.host));
   const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
   const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
   // Compose takes the last assignment of a variable, and only a new container gets it.
   const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
   // The directory is in the SSH user's home, so for any other user the command fails before it has changed anything.
   const inProject = undo(enterDirectory(host.host.directory), stop.command, moveInVolume, setting);
-  return [inProject, { kind: 'start', host: name, role: 'server', command: recreate }];
+  return [inProject, start];
 }
 
 /** The actions that start these servers. A single apply starts all fenced servers, so it is listed once, at the end. */

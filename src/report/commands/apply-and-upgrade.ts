@@ -36,8 +36,14 @@ export function summarizeApplyAndUpgrade(
 ): Summary {
   const { apply, upgrade } = parts;
   if (upgrade.refusals.length > 0 && !isUnfinished(report)) {
-    const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, plan, apply)];
-    return { body };
+    const body = [...findings.firstFinding, describeRefused(upgrade)];
+    // After a run, the line "Partly done" has the other changes.
+    if (apply.steps.length === 0 || executesSteps(report)) return { body };
+    const others = `The apply still makes its other changes: ${describePurpose(apply)}`;
+    const possible = report.plan.observed ? [] : describePossibleRestarts(plan);
+    // The general line on what a refused plan still changes is needed only if that includes a part of the upgrade.
+    const despiteRefusals = listChangedHosts(report, upgrade).length === 0 ? [] : undefined;
+    return { body: [...body, others, ...possible], despiteRefusals };
   }
   if (executesSteps(report) || isUnfinished(report)) return summarizeApply(report, plan, findings);
   // The upgrade may only have a record to finish.
@@ -52,12 +58,6 @@ function describeRefused(upgrade: ClusterPlan): string {
   return upgrade.steps.length === 0
     ? 'The apply upgrades no node.'
     : `The upgrade cannot finish: ${describePurpose(upgrade)}`;
-}
-
-function describeOtherChanges(report: RunReport, plan: ClusterPlan, apply: ClusterPlan): readonly string[] {
-  // The line on the changes despite a refusal has them, except in a draft.
-  if (apply.steps.length === 0 || executesSteps(report) || listChangedHosts(report, plan).length > 0) return [];
-  return [`The apply still makes its other changes: ${describePurpose(apply)}`];
 }
 
 function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): readonly Line[] {

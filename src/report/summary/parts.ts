@@ -8,7 +8,7 @@ export interface Summary {
   /** Says that the plan is only a preview. It is set while fleet-role is not enabled for the cluster. */
   readonly previewNotice?: string;
   /** What the run changes although it is refused. */
-  readonly despiteRefusals?: readonly Line[];
+  readonly despiteRefusals?: readonly Line[] | undefined;
   /** What will happen or has happened. Its first line is also the title of the report. */
   readonly body: readonly Line[];
   /**

@@ -97,7 +97,7 @@ function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines)
   if (situationLines.length > 0) return withNextRestarts(summarizeSituation(report, plan, situationLines), plan);
   const summary = withNextRestarts(summarizeByGoal(report, plan, findings), plan);
   const body = [...summary.body, ...describeDoubt(plan)];
-  return { ...summary, body, despiteRefusals: describeChangesDespiteRefusals(report, plan) };
+  return { ...summary, body, despiteRefusals: summary.despiteRefusals ?? describeChangesDespiteRefusals(report, plan) };
 }
 
 function summarizeSituation(report: RunReport, plan: ClusterPlan, situationLines: readonly Line[]): Summary {

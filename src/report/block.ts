@@ -106,8 +106,7 @@ export function listBlocks(title: string, items: readonly Item[]): readonly Bloc
 }
 
 export function fold(blocks: readonly Block[], title: Fold = 'Background'): readonly Block[] {
-  // A table collapses by itself.
-  return blocks.map((block) => (block.kind === 'table' ? block : { fold: title, ...block }));
+  return blocks.map((block) => ({ fold: title, ...block }));
 }
 
 export function backgroundLine(text: string): Item {

@@ -7,6 +7,7 @@ import type { RunReport } from './run-report.js';
 import { selectFindings } from './select-findings.js';
 import { describeInterruption } from './summary/interruption.js';
 import { listMergeNotices } from './summary/merge-notices.js';
+import { describeNextRestarts } from './summary/next-restarts.js';
 import { listClosingLines } from './summary/summary.js';
 import { hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
 
@@ -15,7 +16,8 @@ export function buildLogEnding(report: RunReport): readonly Block[] {
   const { status } = report;
   if (status !== undefined) {
     const errors = statusBlocks(status, false).filter((block) => block.kind === 'list' && block.title === 'Errors');
-    return [...textBlocks([statusTitle(status)]), ...errors];
+    const restarts = describeNextRestarts([...(report.mayRestart?.values() ?? [])].flat());
+    return [...textBlocks([statusTitle(status), ...restarts]), ...errors];
   }
   if (isInterrupted(report)) {
     const { details, summary } = describeInterruption(report);

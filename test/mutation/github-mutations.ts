@@ -25,6 +25,20 @@ const REVIEW: readonly Mutation[] = [
     test: recordTest('only a manual run can finish'),
   },
   {
+    name: 'state record: a merge that lacks the applied commit is green',
+    file: 'src/plan/merge-basis.ts',
+    from: " || (offBranch !== undefined && offBranch.isInMerge !== 'yes')",
+    to: '',
+    test: recordTest('other edits are red until that branch is merged'),
+  },
+  {
+    name: 'nightly check: the upgrade that ends the advised apply is not named',
+    file: 'src/plan/next-apply/possible-restarts.ts',
+    from: 'return runsOlderVersion(host) || ',
+    to: 'return ',
+    test: { file: 'test/report/common-checks.long.test.ts', name: 'after an upgrade has stalled' },
+  },
+  {
     name: 'review: a late index counts as a direct push',
     file: 'src/github/merged-pull-request.ts',
     from: 'late ?? { reason, isDirectPush: false }',

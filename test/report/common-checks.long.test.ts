@@ -20,7 +20,8 @@ const SLOW = { timeout: 400_000 };
 
 /** What a check shows without a click: a collapsed part counts with its title, and a link with its text. */
 function describeCheck(name: string, { check }: Job): string {
-  const shown = check.summary.replace(/<details>\n<summary>(.*?)<\/summary>.*?<\/details>/gs, '▸ $1');
+  const innermost = /<details>\n<summary>([^<]*)<\/summary>(?:(?!<details>).)*?<\/details>/gs;
+  const shown = check.summary.replace(innermost, '▸ $1').replace(innermost, '▸ $1');
   const text = `${check.title} ${marked(shown, { async: false }).replace(/<[^>]*>/g, '')}`;
   const words = text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
   const body = shown.replace(/\]\(http[^)]*\)/g, '](…)').replace(/ +$/gm, '');
@@ -65,6 +66,7 @@ describe('a report that advises an apply names the nodes that it restarts', SLOW
     const { restarted } = await watch((options) => on.manual({ mode: 'apply' }, options));
     expect(restarted).toEqual(minis(1, 2, 3, 4, 5));
     expect(reports.map(listAnnounced)).toEqual([restarted, restarted]);
+    expect(reports[1].log.split('::endgroup::').at(-1)).toContain('may restart mini1');
     expect(textOf(reports[0])).not.toMatch(/Nothing (else )?restarts/);
   });
 

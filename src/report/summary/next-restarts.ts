@@ -4,7 +4,7 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
 import type { Summary } from './parts.js';
 
-export function describeNextRestarts(hosts: readonly string[] = []): readonly string[] {
+export function describeNextRestarts(hosts: readonly string[]): readonly string[] {
   return hosts.length === 0 ? [] : [`The next apply may restart ${formatList(hosts, 20)}.`];
 }
 

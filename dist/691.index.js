@@ -1790,7 +1790,7 @@ function listBlocks(title, items) {
     return items.length === 0 ? [] : [{ kind: 'list', title, items }];
 }
 function fold(blocks, title = 'Background') {
-    return blocks.map((block) => (block.kind === 'table' ? block : { fold: title, ...block }));
+    return blocks.map((block) => ({ fold: title, ...block }));
 }
 function backgroundLine(text) {
     return { code: null, text, isBackground: true };

@@ -27039,6 +27039,8 @@ var formats_terminal = __webpack_require__(40254);
 var interruption = __webpack_require__(47835);
 // EXTERNAL MODULE: ./lib/report/summary/merge-notices.js
 var merge_notices = __webpack_require__(75409);
+// EXTERNAL MODULE: ./lib/report/summary/next-restarts.js
+var next_restarts = __webpack_require__(99513);
 // EXTERNAL MODULE: ./lib/report/summary/summary.js + 1 modules
 var summary = __webpack_require__(71517);
 // EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
@@ -27052,11 +27054,13 @@ var unfinished_run = __webpack_require__(91268);
 
 
 
+
 function buildLogEnding(report) {
     const { status } = report;
     if (status !== undefined) {
         const errors = (0,commands_status/* statusBlocks */.Vc)(status, false).filter((block) => block.kind === 'list' && block.title === 'Errors');
-        return [...(0,block/* textBlocks */.IH)([(0,commands_status/* statusTitle */.lV)(status)]), ...errors];
+        const restarts = (0,next_restarts/* describeNextRestarts */.J)([...(report.mayRestart?.values() ?? [])].flat());
+        return [...(0,block/* textBlocks */.IH)([(0,commands_status/* statusTitle */.lV)(status), ...restarts]), ...errors];
     }
     if ((0,unfinished_run/* isInterrupted */.fT)(report)) {
         const { details, summary } = (0,interruption/* describeInterruption */.N)(report);
@@ -49222,7 +49226,7 @@ function applyWithoutEdit() {
 /* harmony export */ });
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80314);
 
-function describeNextRestarts(hosts = []) {
+function describeNextRestarts(hosts) {
     return hosts.length === 0 ? [] : [`The next apply may restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_0__/* .formatList */ .ki)(hosts, 20)}.`];
 }
 function withNextRestarts(summary, { mayRestart = [], impact, notes, drift }) {

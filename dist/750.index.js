@@ -16359,7 +16359,7 @@ function adviseCatchingUp({ place }, id) {
         case 'unreferenced':
             return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)('To undo a change, revert it in a new commit. To return to the applied commit, run:', (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .git */ .$Y)('merge', id));
         default:
-            return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`Run this on the newest commit. To undo a change, revert it in a new commit, or ${describeOverride()}.`);
+            return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`Run this on the newest commit. If the applied one is on another branch, merge that branch without squashing. To undo a change, revert it in a new commit, or ${describeOverride()}.`);
     }
 }
 
@@ -19409,6 +19409,9 @@ function rateDrift(facts, findings) {
         return rating('error');
     if (situation?.kind === 'interrupted')
         return rating('pending');
+    const { appliedCommit } = facts.state.intent;
+    if (situation?.kind === 'stale-commit' && appliedCommit?.place.kind === 'no-checkout')
+        return rating('pending', `This branch lacks the last applied commit, ${appliedCommit.commit.slice(0, 12)}.`);
     const pendingWork = describePendingWork(facts, notes);
     if (pendingWork.length > 0)
         return rating('pending', pendingWork.join(' '));
@@ -27014,7 +27017,7 @@ function annotateChanges({ mode }, { cluster, changes, base }) {
         const [first] = group;
         if (first === undefined)
             return [];
-        const title = (0,purpose/* describePurpose */.S)({ cluster, purpose: (0,goals/* declaredGoals */.vt)(group), changes: group });
+        const title = (0,purpose/* describePurpose */.Sn)({ cluster, purpose: (0,goals/* declaredGoals */.vt)(group), changes: group });
         const reasons = [...new Set(group.map(({ cause }) => cause.reason))];
         return annotate(first.cause, 'notice', title, reasons.join('\n'));
     });
@@ -27084,7 +27087,11 @@ function omitTitle(blocks, title) {
     if (opening?.kind !== 'text')
         return blocks;
     const lines = opening.lines.map((line) => omitFromLine(line, title));
-    const kept = lines.filter((line, index) => line !== '' || (index === 0 && opening.hasHeadline));
+    const [cut, whole] = [
+        lines.filter((line) => !opening.lines.includes(line)),
+        lines.filter((line) => opening.lines.includes(line)),
+    ];
+    const kept = opening.hasHeadline ? lines : [...cut.filter((line) => line !== ''), ...whole];
     return kept.some((line) => line !== '') ? [{ ...opening, lines: kept }, ...others] : others;
 }
 function omitFromLine(line, title) {
@@ -34626,19 +34633,19 @@ function listPossibleRestarts(current) {
     const { steps } = (0,_simulate_run_js__WEBPACK_IMPORTED_MODULE_4__/* .planSteps */ .Dv)(facts.state);
     if (!facts.members.isApiUp)
         return steps.length > 0 ? (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(cluster.hosts) : [];
-    const { restarted, stopped } = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_3__/* .computeImpact */ .cT)(facts, steps);
+    const { restarted, stopped, started } = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_3__/* .computeImpact */ .cT)(facts, steps);
     const mayRestart = (host) => {
         const runsOtherRole = host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
         if (runsOtherRole || restarted.includes(host.name) || stopped.includes(host.name))
             return true;
-        return (0,_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(cluster) && mayBeUpgraded(facts, host, steps.length > 0);
+        return (0,_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(cluster) && mayBeUpgraded(facts, host, restarted.length + started.length > 0);
     };
     return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
 }
-function mayBeUpgraded(facts, host, hasSteps) {
+function mayBeUpgraded(facts, host, mayRepair) {
     if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade))
         return false;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, host.declaredVersion) && !hasSteps && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .continuesOnApply */ .mq)(facts))
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, host.declaredVersion) && !mayRepair && !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .continuesOnApply */ .mq)(facts))
         return false;
     return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) || host === (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts) || (host.node === null && host.isProvisioned);
 }
@@ -46619,7 +46626,7 @@ function summarizeUnfinished(report, plan, { firstFinding }) {
     return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .describeProgress */ .OH)(report, plan), ...firstFinding] };
 }
 function summarizeUnreviewed(_report, plan, { firstFinding }) {
-    const headline = `Stopped before any change, because this plan was not reviewed: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan)}`;
+    const headline = `Stopped before any change, because this plan was not reviewed: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .Sn)(plan)}`;
     return { body: [headline, (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeDisruption */ .TT)(plan), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeAvailability */ .ZL)(plan), ...firstFinding] };
 }
 function summarizeBlocked(report, plan, { firstFinding }) {
@@ -46627,7 +46634,7 @@ function summarizeBlocked(report, plan, { firstFinding }) {
 }
 function describeBlocked(report, plan) {
     const makesProgress = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .listChangedHosts */ .m1)(report, plan).length > 0;
-    const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan)}`;
+    const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .Sn)(plan)}`;
     if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_13__/* .executesSteps */ .gl)(report))
         return `${blocked} ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
     const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_12__/* .countDoneSteps */ .dV)(plan.steps);
@@ -46672,22 +46679,22 @@ function summarizeApplied(report, plan, { firstFinding }) {
 }
 function describeApplied(report, plan) {
     const label = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .isRefused */ .H0)(report) ? 'Finished' : 'Applied';
-    const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedAdoption */ .n)(plan);
+    const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedAdoption */ .n5)(plan);
     if (unfinished === null)
-        return `${label}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan)}`;
+        return `${label}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .Sn)(plan)}`;
     const purpose = plan.purpose.filter(({ kind }) => kind !== 'adopt');
-    return purpose.length === 0 ? unfinished : `${unfinished} ${label}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)({ ...plan, purpose })}`;
+    return purpose.length === 0 ? unfinished : `${unfinished} ${label}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .Sn)({ ...plan, purpose })}`;
 }
 function summarizePlanned(report, plan, { firstFinding, preflight }, impact = [(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeDisruption */ .TT)(plan, report.plan.observed), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .describeAvailability */ .ZL)(plan)]) {
     const body = [];
     if (plan.refusals.length > 0) {
-        body.push(...firstFinding, (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(withoutRefusedGoals(plan)), ...impact);
+        body.push(...firstFinding, (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .Sn)(withoutRefusedGoals(plan)), ...impact);
     }
     else {
-        body.push((0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .S)(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
+        body.push((0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describePurpose */ .Sn)(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
         if (!report.plan.observed && affectsNodes(plan))
             body.push((0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .backgroundLine */ .NP)(OFFLINE_NOTICE));
-        const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedAdoption */ .n)(plan);
+        const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedAdoption */ .n5)(plan);
         if (unfinished !== null)
             body.push(`${unfinished} This plan does not activate them.`);
     }
@@ -46746,7 +46753,7 @@ function summarizeDrainOrUncordon(report, goal, plan, { firstFinding, preflight 
         return { body: [`Nothing to do: ${host} is in service.`, ...firstFinding] };
     const caveats = isDrain ? describeShutdownRisks(goal, plan) : describeRemainingCordon(goal, plan);
     if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report)) {
-        const body = [(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)(plan), ...describeImpact(plan), ...caveats, ...firstFinding, ...preflight];
+        const body = [(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .Sn)(plan), ...describeImpact(plan), ...caveats, ...firstFinding, ...preflight];
         return { body, closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_6__/* .NOTHING_CHANGED */ .D] };
     }
     if (isDrain) {
@@ -46857,7 +46864,7 @@ function summarizePurge(report, goal, plan, findings) {
     const snapshotHost = plan.steps.find(({ action }) => action === 'snapshot')?.host;
     const snapshot = snapshotHost === undefined ? '' : `A new snapshot is saved on ${snapshotHost} first. `;
     return {
-        body: [...refusal, (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_0__/* .describePurpose */ .S)(plan), `This cannot be undone. ${snapshot}Nothing restarts.`],
+        body: [...refusal, (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_0__/* .describePurpose */ .Sn)(plan), `This cannot be undone. ${snapshot}Nothing restarts.`],
         closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_3__/* .NOTHING_CHANGED */ .D],
     };
 }
@@ -46903,7 +46910,7 @@ function summarizeRecovery(report, goal, plan, findings) {
             return { body: refusal };
         return { body: [`Nothing to do: no recovery of ${cluster.name} is in progress.`] };
     }
-    const purpose = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan);
+    const purpose = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn)(plan);
     const { risks } = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .selectFindings */ .RN)(plan);
     const finalVoters = goal.kind === 'recover' ? steps.at(-1)?.voters?.after : undefined;
     const members = finalVoters === undefined ? [] : [`etcd members afterwards: ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(finalVoters)}.`];
@@ -46963,7 +46970,7 @@ function summarizeMaintenance(report, goal, plan, findings) {
         return summarizeDryRun(goal, plan, findings);
     const result = isPartial ? 'Partly done' : 'Done';
     const ranCommand = goal.request.allowsUnchanged && !goal.request.abandons && goal.hosts.length > 0;
-    const work = ranCommand ? `Your command ran for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(goal.hosts)}.` : (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__/* .describePurpose */ .S)(plan);
+    const work = ranCommand ? `Your command ran for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(goal.hosts)}.` : (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__/* .describePurpose */ .Sn)(plan);
     return { body: [`${result}: ${work}`, ...outcome, ...firstFinding] };
 }
 function describeRestartedHosts({ request, outcome }) {
@@ -46991,7 +46998,7 @@ function describeNothingToDo({ request }, { cluster, notes }) {
     return `Nothing to do: ${request.host ?? all} runs the declared k3s version.`;
 }
 function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
-    const purpose = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__/* .describePurpose */ .S)(plan);
+    const purpose = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__/* .describePurpose */ .Sn)(plan);
     if (goal.hosts.length === 0)
         return { body: [purpose, ...firstFinding], closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_7__/* .NOTHING_CHANGED */ .D] };
     const minutes = (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTypicalDuration */ .Eo)(plan.steps);
@@ -47510,7 +47517,7 @@ function summaryBlocks(report, plan, summary) {
     if (summary.length === 0)
         return [];
     const showsPlan = !(0,verdict/* executesSteps */.gl)(report) && plan.steps.length > 0;
-    const opensWithPurpose = summary[0] === (0,purpose/* describePurpose */.S)(plan);
+    const opensWithPurpose = summary[0] === (0,purpose/* describePurpose */.Sn)(plan);
     const isBackground = (line) => typeof line !== 'string' && line.isBackground === true;
     const lines = summary.filter((line) => !isBackground(line));
     const hasHeadline = (showsPlan && opensWithPurpose) || (0,apply/* lacksReview */.vT)(plan);
@@ -49180,15 +49187,15 @@ function describeUnapplied(report) {
     if (awaitsReview) {
         const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForReview */ .Ro)(report) ? ', and re-run this check' : ' after the merge';
         return [
-            `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S).join(' ')}`,
+            `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn).join(' ')}`,
             `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}${accept}. Otherwise, revert that commit.`,
         ];
     }
     const otherwise = alternatives
-        .map((plan) => ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan)}`)
+        .map((plan) => ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn)(plan)}`)
         .join('');
     if (retried.length === 0) {
-        const otherWork = report.plan.clusters.filter(({ steps }) => steps.length > 0).map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S);
+        const otherWork = report.plan.clusters.filter(({ steps }) => steps.length > 0).map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn);
         return [
             ['Merging takes back a change that has not been applied completely.', ...otherWork].join(' '),
             `${cause}${otherwise}`,
@@ -49198,7 +49205,7 @@ function describeUnapplied(report) {
     return [headline, `${[cause, ...advice].join(' ')}${otherwise}`];
 }
 function describeRetry({ own, retried, isBaseValid }) {
-    const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S).join(' ');
+    const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn).join(' ');
     const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.record === undefined);
     const advice = upgrades
         ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
@@ -49273,10 +49280,10 @@ const REASONS = [
     explainSkippedDriftCheck,
     explainEncryptedEdit,
     explainUnmanagedHosts,
-    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinishedAdoption */ .n)(plan),
+    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinishedAdoption */ .n5)(plan),
+    explainNeedlessRejoin,
     explainVersionChange,
     explainPossibleAdoption,
-    explainNeedlessRejoin,
     explainMatchingHosts,
 ];
 function explainNoSteps(report, plan) {
@@ -49390,7 +49397,7 @@ function explainByEdit(report, plan) {
     if (base === null)
         return describeNothingToDo(report, plan, 'there is no base commit to compare with');
     if (changes.length > 0)
-        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .S)(plan)} No steps are needed on the hosts.`;
+        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .Sn)(plan)} No steps are needed on the hosts.`;
     return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
 }
 function describeSameInventory({ plan: { inventory, head } }, { base }) {
@@ -49468,14 +49475,17 @@ function joinSummary({ previewNotice, despiteRefusals = [], body, closing = [] }
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: () => (/* binding */ describePurpose),
-/* harmony export */   n: () => (/* binding */ describeUnfinishedAdoption)
+/* harmony export */   Sn: () => (/* binding */ describePurpose),
+/* harmony export */   n5: () => (/* binding */ describeUnfinishedAdoption),
+/* harmony export */   u_: () => (/* binding */ listReplacedVersions)
 /* harmony export */ });
 /* harmony import */ var _fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(6424);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50278);
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33378);
 /* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76250);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
 /* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69549);
+
 
 
 
@@ -49565,10 +49575,15 @@ function describeMaintenance(goal, cluster) {
     const order = hosts.length > 1 && goal.isOrdered ? ', in that order' : '';
     if (request.allowsUnchanged)
         return `Run your command for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}${order}.`;
-    const action = kind === 'upgrade'
-        ? `Upgrade ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} to k3s ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`
-        : `Restart k3s on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}`;
+    let action = `Restart k3s on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}`;
+    if (kind === 'upgrade')
+        action = `Upgrade ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} to k3s ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`;
+    if (kind === 'upgrade' && listReplacedVersions(goal).length === 0 && goal.previousVersions.length > 0)
+        action = `Restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} with k3s ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`;
     return `${action}${request.usesCommand ? ' with your command' : ''}${order}.`;
+}
+function listReplacedVersions({ previousVersions, versions }) {
+    return previousVersions.filter((each) => versions.some((version) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(each, version)));
 }
 function addsServers({ kind }) {
     return kind === 'promote' || kind === 'add-server';
@@ -49646,7 +49661,7 @@ function describeRecordedState({ plan: { clusters } }) {
     if (plan === undefined)
         return null;
     return [
-        `Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)(plan)}`,
+        `Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .Sn)(plan)}`,
         `The nodes lacked it at ${formatRecordTimes([plan])}.`,
     ];
 }
@@ -49672,7 +49687,7 @@ function describeDoubt(plan) {
         return ['A run is still at work. If it fails, the apply of this merge may be refused.'];
     if (isOutdated)
         return [
-            `The last run was cancelled or could not reach the API, so the apply of this merge may be refused. To find out, ${adviseStatus()}`,
+            `The last run ended without reading the cluster's state, so the apply of this merge may be refused. To find out, ${adviseStatus()}`,
         ];
     if (!isRefused || isRefusedRepair(plan))
         return [];
@@ -49913,7 +49928,7 @@ function summarizeApplyAndUpgrade(report, plan, parts, findings) {
         const body = [...findings.firstFinding, describeRefused(upgrade)];
         if (apply.steps.length === 0 || (0,verdict/* executesSteps */.gl)(report))
             return { body };
-        const others = `The apply still makes its other changes: ${(0,purpose/* describePurpose */.S)(apply)}`;
+        const others = `The apply still makes its other changes: ${(0,purpose/* describePurpose */.Sn)(apply)}`;
         const possible = report.plan.observed ? [] : (0,impact/* describePossibleRestarts */.F5)(plan);
         const despiteRefusals = (0,steps_despite_refusals/* listChangedHosts */.m1)(report, upgrade).length === 0 ? [] : undefined;
         return { body: [...body, others, ...possible], despiteRefusals };
@@ -49931,7 +49946,7 @@ function describeRefused(upgrade) {
         return `The upgrade stopped after ${(0,sentences/* count */.U9)(done, 'step')}.`;
     return upgrade.steps.length === 0
         ? 'The apply upgrades no node.'
-        : `The upgrade cannot finish: ${(0,purpose/* describePurpose */.S)(upgrade)}`;
+        : `The upgrade cannot finish: ${(0,purpose/* describePurpose */.Sn)(upgrade)}`;
 }
 function describeImpact(report, { apply, upgrade }) {
     const hasOtherChanges = apply.steps.length > 0;
@@ -49948,8 +49963,9 @@ function describeImpact(report, { apply, upgrade }) {
         lines.push("The upgrade's checks of the hosts run after the other changes.");
     return [...lines, 'Do not run your playbook with the new version until the upgrade has finished.'];
 }
-function describeReleases({ previousVersions, versions }, followsChanges) {
-    const replaced = previousVersions.filter((each) => versions.some((version) => (0,k3s_version/* versionsDiffer */.Oi)(each, version)));
+function describeReleases(goal, followsChanges) {
+    const { versions } = goal;
+    const replaced = (0,purpose/* listReplacedVersions */.u_)(goal);
     if (replaced.length === 0)
         return [];
     const subject = followsChanges ? 'Then k3s' : 'k3s';
@@ -50087,8 +50103,8 @@ function summarizeInvalidInventory(plan) {
         body.push(`See ${(0,sentences/* count */.U9)(others.length, 'more error')} below.`);
     return { body };
 }
-function isStaleWithoutDrift({ situation, steps, refusals }) {
-    return situation?.kind === 'stale-commit' && steps.length === 0 && refusals.length === 0;
+function isStaleWithoutDrift({ situation, steps, refusals, drift }) {
+    return situation?.kind === 'stale-commit' && !drift?.headline && steps.length === 0 && refusals.length === 0;
 }
 function describeFirstFinding(plan) {
     const { refusals, refusalLabel, warnings, remedies } = (0,select_findings/* selectFindings */.RN)(plan);
@@ -50162,7 +50178,7 @@ function describeProgress({ waitsFor }, plan) {
     const completed = `Completed ${countDoneSteps(steps)} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(steps.length, 'step')}.`;
     const running = steps.filter(({ state }) => state === 'running').map(_step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__/* .describeStep */ .E);
     const lines = [
-        (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan),
+        (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn)(plan),
         running.length === 0 ? completed : `${completed} In progress: ${running.join('. ')}.`,
     ];
     if (waitsFor !== null)
@@ -50178,7 +50194,7 @@ function describeWork(report, plan) {
         const purpose = part.purpose.filter(({ kind }) => kind !== 'roll-back' && (kind !== 'upgrade' || report.cancelled));
         if (purpose.length === 0 || part.steps.length === 0)
             return [];
-        const work = (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)({ ...part, purpose });
+        const work = (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn)({ ...part, purpose });
         if (countDoneSteps(part.steps) < part.steps.length)
             return `Unfinished: ${work}`;
         return parts.length > 1 || report.plan.clusters.length > 1 ? `Finished: ${work}` : [];

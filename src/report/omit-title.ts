@@ -13,8 +13,13 @@ export function omitTitle(blocks: readonly Block[], title: string): readonly Blo
   const [opening, ...others] = blocks;
   if (opening?.kind !== 'text') return blocks;
   const lines = opening.lines.map((line) => omitFromLine(line, title));
+  // What remains of a line continues the title, so it comes first.
+  const [cut, whole] = [
+    lines.filter((line) => !opening.lines.includes(line)),
+    lines.filter((line) => opening.lines.includes(line)),
+  ];
   // An empty headline tells the renderer that the lines below it are still a list.
-  const kept = lines.filter((line, index) => line !== '' || (index === 0 && opening.hasHeadline));
+  const kept = opening.hasHeadline ? lines : [...cut.filter((line) => line !== ''), ...whole];
   return kept.some((line) => line !== '') ? [{ ...opening, lines: kept }, ...others] : others;
 }
 

@@ -75,9 +75,10 @@ test('a merge that removes an agent beside a dead server says so first, and name
   operator.happen(powerOff, 'mini2');
   operator.declare('deleted', 'mini5');
   const report = await operator.commitAndApply({ fails: true });
-  const [title, first] = report.split('\n');
+  const [title, fix, changes] = report.split('\n');
   expect(title).toMatch(/^Partly done: changed mini5\. Refused: mini2 does not answer SSH/);
-  expect(first).toMatch(/^Partly done: .*deleted the Node of mini5/);
+  expect(fix).toMatch(/^Wake or reconnect mini2/);
+  expect(changes).toMatch(/^Partly done: .*deleted the Node of mini5/);
   expect(report).toContain('move mini2 mini4 --lost');
   expect(report).not.toContain('plan-differs');
 });

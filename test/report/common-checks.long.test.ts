@@ -112,6 +112,8 @@ test('after a job was cancelled as a restart began, no check contradicts itself'
   await push(declare(PATCH), cancelled);
   const [rerun, revert] = [await on.push(), await propose(declare(OLD))];
   expect([isGreen(rerun), rerun.check.title]).toEqual([false, expect.stringMatching(/^Partly done.*Refused/)]);
+  expect(rerun.check.summary).not.toMatch(/^Partly done/);
+  expect(revert.check.title).toBe(`Restart mini2 with k3s ${OLD}.`);
   expect([rerun, revert].map(({ check }) => findContradiction(plainTextOf(check)))).toEqual([null, null]);
 });
 
@@ -126,3 +128,10 @@ test(
     expect(check.title).toMatch(/^Refused: .* Would still change mini4/);
   },
 );
+
+test('the needless rejoin of a server says so, also while an upgrade is outstanding', SLOW, async () => {
+  const { on, push, declare } = await upgradingOwner();
+  await push(declare(PATCH), failing('drain', 'mini2'));
+  const { check } = await on.manual({ mode: 'rejoin', host: 'mini3' });
+  expect(check.title).toMatch(/^Nothing to do: mini3 is a healthy etcd voter/);
+});

@@ -70,7 +70,7 @@ test('a run that is refused halfway names the node that it leaves, and draws no 
     ],
   });
   expect(title).toBe('n3 is out of service. Partly done: changed n4, n3 and n1. Refused: n2 is unreachable.');
-  expect(summary).toMatch(/^On n3, it is off\./);
+  expect(summary).toMatch(/^Wake it\..*\nOn n3, it is off\./);
   expect(summary).not.toMatch(/@@|etcd members {2}3/);
 });
 

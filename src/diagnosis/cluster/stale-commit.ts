@@ -125,7 +125,7 @@ function adviseCatchingUp({ place }: AppliedCommit, id: string): Advice {
       );
     default:
       return advise(
-        `Run this on the newest commit. To undo a change, revert it in a new commit, or ${describeOverride()}.`,
+        `Run this on the newest commit. If the applied one is on another branch, merge that branch without squashing. To undo a change, revert it in a new commit, or ${describeOverride()}.`,
       );
   }
 }

@@ -101,6 +101,10 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   if (notes.some(isUnapplied)) return rating('error', situation ? null : 'A committed change has not been applied.');
   if (differs) return rating('error');
   if (situation?.kind === 'interrupted') return rating('pending');
+  // A clone may merely be out of date, but a workflow has the newest commit of its branch.
+  const { appliedCommit } = facts.state.intent;
+  if (situation?.kind === 'stale-commit' && appliedCommit?.place.kind === 'no-checkout')
+    return rating('pending', `This branch lacks the last applied commit, ${appliedCommit.commit.slice(0, 12)}.`);
   const pendingWork = describePendingWork(facts, notes);
   if (pendingWork.length > 0) return rating('pending', pendingWork.join(' '));
   return rating(facts.hosts.some((host) => isDeferred(facts, host)) ? 'warning' : 'none');

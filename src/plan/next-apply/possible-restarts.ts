@@ -27,19 +27,19 @@ export function listPossibleRestarts(current: ClusterState): readonly string[] {
   // An apply that restores the API only then learns what else is outstanding.
   if (!facts.members.isApiUp) return steps.length > 0 ? namesOf(cluster.hosts) : [];
 
-  const { restarted, stopped } = computeImpact(facts, steps);
+  const { restarted, stopped, started } = computeImpact(facts, steps);
   const mayRestart = (host: HostFacts): boolean => {
     const runsOtherRole = host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
     if (runsOtherRole || restarted.includes(host.name) || stopped.includes(host.name)) return true;
-    return isUpgradeSettingInEffect(cluster) && mayBeUpgraded(facts, host, steps.length > 0);
+    return isUpgradeSettingInEffect(cluster) && mayBeUpgraded(facts, host, restarted.length + started.length > 0);
   };
   return namesOf(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
 }
 
 /** An upgrade that has stopped at a node goes on once the steps of the apply have repaired that node. */
-function mayBeUpgraded(facts: Facts, host: HostFacts, hasSteps: boolean): boolean {
+function mayBeUpgraded(facts: Facts, host: HostFacts, mayRepair: boolean): boolean {
   if (isAmong(host.declaredVersion, facts.members.record?.haltedUpgrade)) return false;
-  if (isHalted(facts, host.declaredVersion) && !hasSteps && !continuesOnApply(facts)) return false;
+  if (isHalted(facts, host.declaredVersion) && !mayRepair && !continuesOnApply(facts)) return false;
   // A host shows its release only once it has joined.
   return runsOlderVersion(host) || host === findFailedNode(facts) || (host.node === null && host.isProvisioned);
 }

@@ -6,7 +6,7 @@
 //   4 nodes are drained and restarted, one at a time: n1, n2, n3 and n4. Running GitHub Actions jobs finish first.
 //   For about 2 minutes, any server failure makes the API unavailable.
 
-import { releaseOf, versionsDiffer } from '../../fleet/k3s-version.js';
+import { releaseOf } from '../../fleet/k3s-version.js';
 import type { MaintenanceGoal } from '../../plan/outline/goals.js';
 import type { ClusterPlan, PlanParts } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
@@ -20,7 +20,7 @@ import {
   describePossibleRestarts,
 } from '../summary/impact.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
-import { describePurpose } from '../summary/purpose.js';
+import { describePurpose, listReplacedVersions } from '../summary/purpose.js';
 import { listChangedHosts } from '../summary/steps-despite-refusals.js';
 import { countDoneSteps, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
@@ -76,9 +76,9 @@ function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): reado
   return [...lines, 'Do not run your playbook with the new version until the upgrade has finished.'];
 }
 
-function describeReleases({ previousVersions, versions }: MaintenanceGoal, followsChanges: boolean): readonly Line[] {
-  // A node that a cancelled run has left cordoned is restarted with the release that it has.
-  const replaced = previousVersions.filter((each) => versions.some((version) => versionsDiffer(each, version)));
+function describeReleases(goal: MaintenanceGoal, followsChanges: boolean): readonly Line[] {
+  const { versions } = goal;
+  const replaced = listReplacedVersions(goal);
   if (replaced.length === 0) return [];
   const subject = followsChanges ? 'Then k3s' : 'k3s';
   const urls = versions.map((version) => `${RELEASE_PAGES}${releaseOf(version)}`);

@@ -26,9 +26,9 @@ const REASONS: readonly Reason[] = [
   explainEncryptedEdit,
   explainUnmanagedHosts,
   (_report, plan) => describeUnfinishedAdoption(plan),
+  explainNeedlessRejoin,
   explainVersionChange,
   explainPossibleAdoption,
-  explainNeedlessRejoin,
   explainMatchingHosts,
 ];
 

@@ -1,6 +1,7 @@
 // Words the goals of a plan as one line, such as "Promote n4 to server and demote n3 to agent."
 
 import { findRoleVariable } from '../../fleet/diff/causes.js';
+import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { changesMemberList, isDisruptive, startsService } from '../../operations/step-properties.js';
 import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '../../plan/outline/goals.js';
 import type { ClusterPlan } from '../../plan/plan.js';
@@ -103,11 +104,16 @@ function describeMaintenance(goal: MaintenanceGoal, cluster: string): string {
     return replacedTarget ? `Give up the upgrade to k3s ${replacedTarget}.` : `Finish the ${kind} of ${cluster}.`;
   const order = hosts.length > 1 && goal.isOrdered ? ', in that order' : '';
   if (request.allowsUnchanged) return `Run your command for ${formatList(hosts)}${order}.`;
-  const action =
-    kind === 'upgrade'
-      ? `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`
-      : `Restart k3s on ${formatList(hosts)}`;
+  let action = `Restart k3s on ${formatList(hosts)}`;
+  if (kind === 'upgrade') action = `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`;
+  if (kind === 'upgrade' && listReplacedVersions(goal).length === 0 && goal.previousVersions.length > 0)
+    action = `Restart ${formatList(hosts)} with k3s ${formatList(versions)}`;
   return `${action}${request.usesCommand ? ' with your command' : ''}${order}.`;
+}
+
+/** Empty after a revert, if the upgrade only restarts a node that a cancelled run has left with its old release. */
+export function listReplacedVersions({ previousVersions, versions }: MaintenanceGoal): readonly string[] {
+  return previousVersions.filter((each) => versions.some((version) => versionsDiffer(each, version)));
 }
 
 function addsServers({ kind }: Goal): boolean {

@@ -60,7 +60,7 @@ export function describeDoubt(plan: ClusterPlan): readonly string[] {
   if (plan.basis?.isAtWork) return ['A run is still at work. If it fails, the apply of this merge may be refused.'];
   if (isOutdated)
     return [
-      `The last run was cancelled or could not reach the API, so the apply of this merge may be refused. To find out, ${adviseStatus()}`,
+      `The last run ended without reading the cluster's state, so the apply of this merge may be refused. To find out, ${adviseStatus()}`,
     ];
   if (!isRefused || isRefusedRepair(plan)) return [];
   return [

@@ -142,8 +142,8 @@ function summarizeInvalidInventory(plan: ClusterPlan): Summary {
  * check compares the hosts with the applied commit, so it can still find that nothing has drifted. That result then
  * comes first, and the stale commit second.
  */
-function isStaleWithoutDrift({ situation, steps, refusals }: ClusterPlan): boolean {
-  return situation?.kind === 'stale-commit' && steps.length === 0 && refusals.length === 0;
+function isStaleWithoutDrift({ situation, steps, refusals, drift }: ClusterPlan): boolean {
+  return situation?.kind === 'stale-commit' && !drift?.headline && steps.length === 0 && refusals.length === 0;
 }
 
 /** The first refusal or, if there is none, the first warning. A migration to etcd adds the command that follows it. */

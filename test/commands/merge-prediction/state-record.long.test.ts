@@ -313,6 +313,7 @@ describe('after a terminal has applied a commit of another branch', SLOW, () => 
     const advice = await proposeRefusedBump(owner, applied);
     expect(advice).toContain('Merge that commit into the fleet branch without squashing');
     expect(advice).not.toContain('never pushed');
+    expect(textOf(await on.manual({ mode: 'apply' }))).toContain('merge that branch without squashing');
     const workflow = await propose(updateWorkflow);
     expect([isGreen(workflow), textOf(workflow)]).toEqual([true, expect.stringMatching(/^The apply .* is refused/)]);
 
@@ -341,6 +342,9 @@ describe('after a terminal has applied a commit of another branch', SLOW, () => 
     const refused = await on.merge('urgent', 'squash');
     // The ref of the pull request keeps the commit, as on GitHub.
     session.shell('git branch -qD urgent');
+    const night = await on.nightly();
+    expect([night.check.title, on.github.issues.length]).toEqual([expect.stringContaining(applied.slice(0, 12)), 1]);
+    expect(textOf(night)).not.toContain('Nothing to do');
     const wayOut = /If that commit was squashed.*allow-rollback.*for one apply\./.exec(textOf(refused))[0];
     expect(await proposeRefusedBump(owner, applied)).toContain(`${wayOut} After that apply, run`);
     if (from === 'a terminal') await session.run('apply --allow-rollback');
@@ -390,7 +394,7 @@ test('a check says so if the last run has found the API down', SLOW, async () =>
   for (const host of minis(2, 3)) operator.happen(powerOff, host);
   await on.nightly();
   expect(textOf(await propose(unrelated))).toMatch(
-    /^No role changes.*could not reach the API, so the apply of this merge may be refused/s,
+    /^No role changes.*without reading the cluster's state, so the apply of this merge may be refused/s,
   );
 });
 

@@ -27087,11 +27087,9 @@ function omitTitle(blocks, title) {
     if (opening?.kind !== 'text')
         return blocks;
     const lines = opening.lines.map((line) => omitFromLine(line, title));
-    const [cut, whole] = [
-        lines.filter((line) => !opening.lines.includes(line)),
-        lines.filter((line) => opening.lines.includes(line)),
-    ];
-    const kept = opening.hasHeadline ? lines : [...cut.filter((line) => line !== ''), ...whole];
+    const whole = lines.filter((line) => opening.lines.includes(line));
+    const remainders = lines.filter((line) => line !== '' && !whole.includes(line));
+    const kept = opening.hasHeadline ? lines : [...remainders, ...whole];
     return kept.some((line) => line !== '') ? [{ ...opening, lines: kept }, ...others] : others;
 }
 function omitFromLine(line, title) {

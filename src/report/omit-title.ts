@@ -13,13 +13,11 @@ export function omitTitle(blocks: readonly Block[], title: string): readonly Blo
   const [opening, ...others] = blocks;
   if (opening?.kind !== 'text') return blocks;
   const lines = opening.lines.map((line) => omitFromLine(line, title));
-  // What remains of a line continues the title, so it comes first.
-  const [cut, whole] = [
-    lines.filter((line) => !opening.lines.includes(line)),
-    lines.filter((line) => opening.lines.includes(line)),
-  ];
-  // An empty headline tells the renderer that the lines below it are still a list.
-  const kept = opening.hasHeadline ? lines : [...cut.filter((line) => line !== ''), ...whole];
+  const whole = lines.filter((line) => opening.lines.includes(line));
+  const remainders = lines.filter((line) => line !== '' && !whole.includes(line));
+  // What remains of a line continues the title, so it comes first. A headline keeps its place even if it is empty now,
+  // because the lines below it are a list.
+  const kept = opening.hasHeadline ? lines : [...remainders, ...whole];
   return kept.some((line) => line !== '') ? [{ ...opening, lines: kept }, ...others] : others;
 }
 

@@ -3,7 +3,7 @@ import { buildDocument, formatTitle } from '../../src/report/document.js';
 import type { RunReport } from '../../src/report/run-report.js';
 import { findContradiction } from '../report/contradictions.js';
 import type { Inventory } from './events.js';
-import { isActive, machineOf } from './fleet.js';
+import { hasKubelet, isActive, machineOf } from './fleet.js';
 import { type Effect, Violation } from './oracles.js';
 
 // Judgements about what a report says, from its text alone.
@@ -30,9 +30,10 @@ export function checkRestartsNamed(advice: string, effects: readonly Effect[], {
   const named = [...warnings, ...(advice.match(/.*\nBoth nodes are drained|.*that reaches it restarts it/g) ?? [])];
   const hosts = named.join(' ').split(/[\s,.:]+/);
   const hidden = effects.find(({ step, machine }) => {
-    const { server, agent } = machineOf(effects[0].before, machine);
-    const stops = ['stop-service', 'restart-service'].includes(step.action) && 'role' in step;
-    const isWorking = stops && isActive(step.role === 'server' ? server : agent);
+    const start = effects[0].before;
+    const stops = step.action === 'stop-service' || step.action === 'restart-service';
+    // A server that has started but never joined runs no pods, and a rollback may stop it.
+    const isWorking = stops && isActive(machineOf(start, machine)[step.role]) && hasKubelet(start, machine);
     return isWorking && [...servers, ...agents].includes(step.host) && !hosts.includes(step.host);
   });
   if (hidden !== undefined)

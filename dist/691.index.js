@@ -1778,11 +1778,13 @@ function dropColonAfterRun(text) {
 /* harmony export */   TE: () => (/* binding */ omitShownItems),
 /* harmony export */   ZV: () => (/* binding */ listBlocks),
 /* harmony export */   c0: () => (/* binding */ retryBlock),
+/* harmony export */   jC: () => (/* binding */ FOLDS),
 /* harmony export */   oZ: () => (/* binding */ lineText),
 /* harmony export */   xY: () => (/* binding */ prefixLabel)
 /* harmony export */ });
 /* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(40906);
 
+const FOLDS = ['The plan', 'Background'];
 function textBlocks(lines) {
     return lines.length === 0 ? [] : [{ kind: 'text', lines }];
 }
@@ -1850,16 +1852,20 @@ const LIMITS = {
     issue: 60_000,
     jobSummary: 1_000_000,
 };
-const FOLDS = ['', 'The plan', 'Background'];
 const ROW_LIMITS = [10_000, 1_000, 200, 50, 10, 3, 0];
 function toMarkdown(blocks, bytes, docs, source = null) {
     const shown = (0,_workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withWorkflowAdvice */ .C)(blocks, { linksForm: true });
-    const folds = [...Map.groupBy(shown, ({ fold }) => fold ?? '')].toSorted(([a], [b]) => FOLDS.indexOf(a) - FOLDS.indexOf(b));
+    const byFold = Map.groupBy(shown, ({ fold }) => fold);
     let text = '';
     for (const maxRows of ROW_LIMITS) {
-        const parts = folds.map(([title, group]) => {
-            const content = group.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
-            return title === '' ? content : `<details>\n<summary>${title}</summary>\n\n${content}\n\n</details>`;
+        const parts = [undefined, ..._block_js__WEBPACK_IMPORTED_MODULE_0__/* .FOLDS */ .jC].flatMap((title) => {
+            const content = byFold
+                .get(title)
+                ?.map((block) => renderBlock(block, maxRows, { docs, source }))
+                .join('\n\n');
+            if (content === undefined)
+                return [];
+            return title === undefined ? content : `<details>\n<summary>${title}</summary>\n\n${content}\n\n</details>`;
         });
         text = parts.join('\n\n');
         if (Buffer.byteLength(text) <= bytes)

@@ -14948,6 +14948,7 @@ function findBasis(merge, own, intent, history) {
     const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
     const isRefused = refusals.length > 0 && own.plan.refusals.length > 0 && (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length === 0;
     const awaited = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
+    const unreachable = (0,state_record/* listMarked */.X)(recorded, 'unreachable');
     const record = {
         takenAt: recorded.takenAt,
         isOutdated,
@@ -14956,7 +14957,7 @@ function findBasis(merge, own, intent, history) {
         isRefused,
         offBranch,
         awaited,
-        areUnreachable: awaited.every((name) => (0,state_record/* listMarked */.X)(recorded, 'unreachable').includes(name)),
+        areUnreachable: awaited.every((name) => unreachable.includes(name)),
         lacksPrerequisite: awaited.length > 0 || (offBranch !== undefined && offBranch.isInMerge !== 'yes'),
         mayBeRepair: !isBaseValid || offBranch?.isInMerge === 'yes' || (!(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded)),
     };
@@ -15839,9 +15840,10 @@ function returnToSqlite(host) {
     if (recreate === undefined)
         return null;
     const start = { kind: 'start', host: name, role: 'server', command: recreate };
-    const container = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([host.service('server')?.name ?? '']);
-    if (!host.service('server')?.name)
+    const containerName = host.service('server')?.name;
+    if (!containerName)
         return [start];
+    const container = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([containerName]);
     const docker = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host.host));
     const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
     const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
@@ -50311,7 +50313,9 @@ function listSecretInputs(read) {
 /* harmony export */ });
 /* harmony import */ var _etcd_voters_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41165);
 /* harmony import */ var _host_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80921);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(88545);
 /* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
+
 
 
 
@@ -50323,7 +50327,7 @@ function isAboutToAdopt(facts) {
     const hasBegun = (host) => changed.has(host.name) || host.isCordonedByUs;
     return !facts.hosts.some((host) => hasBegun(host) && !(0,_host_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .isUnprovisionedServer */ .B)(host));
 }
-function listUnseenHosts({ members, hosts, state }) {
+const listUnseenHosts = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_3__/* .memoize */ .B)(({ members, hosts, state }) => {
     if (!state.observed.isLive || members.isIdentityRecorded || members.nodes === null)
         return [];
     const names = new Set(hosts.map(({ host }) => host.nodeName));
@@ -50332,7 +50336,7 @@ function listUnseenHosts({ members, hosts, state }) {
     return hosts
         .filter((host) => host.desiredRole !== 'nobody' && (0,_etcd_voters_js__WEBPACK_IMPORTED_MODULE_0__/* .mayBeServer */ .GC)(host) && !(0,_etcd_voters_js__WEBPACK_IMPORTED_MODULE_0__/* .isObserved */ .XJ)(host))
         .filter((host) => host.node === null && !host.isMember);
-}
+});
 function isBeingTurnedOff({ isAdopted, state }) {
     const { cluster } = state.desired;
     return cluster.isEnabled === false || (isAdopted && state.observed.isLive && cluster.isPreview === true);

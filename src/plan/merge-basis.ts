@@ -50,6 +50,7 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
   const isRefused =
     refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0;
   const awaited = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
+  const unreachable = listMarked(recorded, 'unreachable');
   const record = {
     takenAt: recorded.takenAt,
     isOutdated,
@@ -58,7 +59,7 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
     isRefused,
     offBranch,
     awaited,
-    areUnreachable: awaited.every((name) => listMarked(recorded, 'unreachable').includes(name)),
+    areUnreachable: awaited.every((name) => unreachable.includes(name)),
     lacksPrerequisite: awaited.length > 0 || (offBranch !== undefined && offBranch.isInMerge !== 'yes'),
     // No manual run can do anything while the inventory is invalid.
     mayBeRepair:

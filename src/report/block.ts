@@ -13,8 +13,13 @@ export type Block = (HeadingBlock | TextBlock | PreformattedBlock | ListBlock | 
   readonly fold?: Fold;
 };
 
-/** `Background` is what holds for most reports of a kind, or explains the result, and never asks for an action. */
-type Fold = 'The plan' | 'Background';
+/**
+ * In the order in which they are shown. `Background` is what holds for most reports of a kind, or explains the result,
+ * and never asks for an action.
+ */
+export const FOLDS = ['The plan', 'Background'] as const;
+
+type Fold = (typeof FOLDS)[number];
 
 interface HeadingBlock {
   readonly kind: 'heading';

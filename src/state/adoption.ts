@@ -1,6 +1,7 @@
 import { isObserved, mayBeServer } from './etcd/voters.js';
 import type { Facts } from './facts.js';
 import { type HostFacts, isUnprovisionedServer } from './host-facts.js';
+import { memoize } from './memoize.js';
 import type { Member } from './observed/cluster.js';
 import { runOf } from './run-kind.js';
 
@@ -24,7 +25,7 @@ export function isAboutToAdopt(facts: Facts): boolean {
  * The hosts that could not be inspected, and that the responding cluster does not know. Until an apply has recorded
  * which cluster is the managed one, such a host may hold the real cluster, whatever its declared role.
  */
-export function listUnseenHosts({ members, hosts, state }: Facts): readonly HostFacts[] {
+export const listUnseenHosts = memoize(({ members, hosts, state }: Facts): readonly HostFacts[] => {
   if (!state.observed.isLive || members.isIdentityRecorded || members.nodes === null) return [];
   // A Node that matches no host may be that host under another name.
   const names = new Set(hosts.map(({ host }) => host.nodeName));
@@ -32,7 +33,7 @@ export function listUnseenHosts({ members, hosts, state }: Facts): readonly Host
   return hosts
     .filter((host) => host.desiredRole !== 'nobody' && mayBeServer(host) && !isObserved(host))
     .filter((host) => host.node === null && !host.isMember);
-}
+});
 
 /** The inventory has turned fleet-role off, and no apply has finished that yet. */
 export function isBeingTurnedOff({ isAdopted, state }: Facts): boolean {

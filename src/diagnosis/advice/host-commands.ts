@@ -193,9 +193,10 @@ export function returnToSqlite(host: HostFacts): readonly RemedyAction[] | null 
   const recreate = current?.recreateCommands?.server;
   if (recreate === undefined) return null;
   const start: HostCommand = { kind: 'start', host: name, role: 'server', command: recreate };
-  const container = shellWords([host.service('server')?.name ?? '']);
+  const containerName = host.service('server')?.name;
   // The data is reached through the container. After `docker compose down`, the next status has the other commands.
-  if (!host.service('server')?.name) return [start];
+  if (!containerName) return [start];
+  const container = shellWords([containerName]);
   const docker = shellWords(dockerCommand(host.host));
   const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
   const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;

@@ -2,6 +2,7 @@ import { locationOf } from '../../messages/problem.js';
 import {
   type Block,
   describeWhereToRun,
+  FOLDS,
   type Item,
   type ItemLocation,
   type Line,
@@ -37,9 +38,6 @@ interface LinkTargets {
   readonly source: WebSource | null;
 }
 
-/** In the order in which they are shown. The blocks that are not collapsed have no title. */
-const FOLDS = ['', 'The plan', 'Background'];
-
 /** The most rows that a list, table or diff may have. These limits are tried in order until the text fits. */
 const ROW_LIMITS = [10_000, 1_000, 200, 50, 10, 3, 0];
 
@@ -54,14 +52,16 @@ export function toMarkdown(
   source: WebSource | null = null,
 ): string {
   const shown = withWorkflowAdvice(blocks, { linksForm: true });
-  const folds = [...Map.groupBy(shown, ({ fold }) => fold ?? '')].toSorted(
-    ([a], [b]) => FOLDS.indexOf(a) - FOLDS.indexOf(b),
-  );
+  const byFold = Map.groupBy(shown, ({ fold }) => fold);
   let text = '';
   for (const maxRows of ROW_LIMITS) {
-    const parts = folds.map(([title, group]) => {
-      const content = group.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
-      return title === '' ? content : `<details>\n<summary>${title}</summary>\n\n${content}\n\n</details>`;
+    const parts = [undefined, ...FOLDS].flatMap((title) => {
+      const content = byFold
+        .get(title)
+        ?.map((block) => renderBlock(block, maxRows, { docs, source }))
+        .join('\n\n');
+      if (content === undefined) return [];
+      return title === undefined ? content : `<details>\n<summary>${title}</summary>\n\n${content}\n\n</details>`;
     });
     text = parts.join('\n\n');
     if (Buffer.byteLength(text) <= bytes) return text;

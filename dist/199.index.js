@@ -1395,7 +1395,7 @@ async function upgradeBlocks(project) {
     const setsVersion = fleet_variables/* VERSION_VARIABLES */.jF.some((name) => isSetForNode(project, name));
     const blocks = setsVersion ? [] : [...(0,block/* textBlocks */.IH)(await adviseMovingVersion(project))];
     if (!isSetForNode(project, fleet_variables/* UPGRADE */.XU)) {
-        const mention = `init leaves ${fleet_variables/* UPGRADE */.XU} off, because upgrades have not run on real k3s. It makes every apply install the declared version: ${(0,manual/* manualLink */.RV)('docs/upgrade-k3s.md#upgrade-on-merge')}`;
+        const mention = `init leaves ${fleet_variables/* UPGRADE */.XU} off, because upgrades have not run on real k3s. It makes every apply install the declared version: ${(0,manual/* manualLink */.RV)('docs/guide/upgrade-k3s.md#upgrade-on-merge')}`;
         blocks.push(...(0,block/* textBlocks */.IH)([mention]));
     }
     return blocks.length === 0 ? [] : [{ kind: 'heading', text: 'k3s upgrades (optional)' }, ...blocks];
@@ -1840,7 +1840,7 @@ function stepsAfterFiles({ options, settings }, workflow, commit) {
     const needed = known.filter((name) => reads(text, name));
     if (needed.length > 0) {
         const finish = [
-            `The workflow needs ${(0,lists/* formatList */.ki)(needed, needed.length)}. To store what is missing and open the pull request, follow ${(0,manual/* manualLink */.RV)('docs/github.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
+            `The workflow needs ${(0,lists/* formatList */.ki)(needed, needed.length)}. To store what is missing and open the pull request, follow ${(0,manual/* manualLink */.RV)('docs/guide/github.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
             (0,option_names/* withGivenOptions */.Gw)('fleet-role init'),
         ];
         return [...steps, ...switchSteps(project), finish, ...laterRolloutSteps(workflow, options)];

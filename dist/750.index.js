@@ -12031,7 +12031,7 @@ async function verifyKeysAreDeleted(host, { clients }) {
 }
 function describeCopiedVolumes({ host, role }) {
     const former = role === 'server' ? 'agent' : 'server';
-    const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${volumes/* RETIRED_STORAGE */.eE} in the ${former}'s data directory until you delete them: see ${(0,manual/* manualLink */.RV)('docs/hosts.md#volumes')}.`;
+    const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${volumes/* RETIRED_STORAGE */.eE} in the ${former}'s data directory until you delete them: see ${(0,manual/* manualLink */.RV)('docs/reference/hosts.md#volumes')}.`;
     return { code: 'leftover-volumes', message, hosts: [host] };
 }
 async function executeThroughApi(step, host, context) {
@@ -12225,7 +12225,7 @@ function staleWatchNotes(start, steps) {
     if (!isCompleted)
         return [];
     const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
-        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/recovery.md#restart-the-pods')}.`
+        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md#restart-the-pods')}.`
         : '';
     const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
     const hasFewServers = start.state.desired.cluster.servers.length < 3;
@@ -12330,7 +12330,7 @@ async function compareRevisions(servers, cluster) {
     return (0,step_result/* failed */.g)(`${cause}. The Lease kube-system/fleet-role was read through each (${answers.join('; ')}).`);
 }
 function adviseOnDivergence() {
-    return `Run ${(0,option_names/* commandFor */.Fw)('status')}. If the data differs, restore a snapshot of the server that you recovered from: see ${(0,manual/* manualLink */.RV)('docs/recovery.md#if-the-servers-disagree-afterwards')}.`;
+    return `Run ${(0,option_names/* commandFor */.Fw)('status')}. If the data differs, restore a snapshot of the server that you recovered from: see ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md#if-the-servers-disagree-afterwards')}.`;
 }
 
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-record.js
@@ -13840,7 +13840,7 @@ function listRemainingSecrets(name, keys, status) {
     const messages = [];
     if (keys.tokenFiles.length > 0) {
         messages.push(`${name} keeps the server token in ${keys.tokenFiles.join(', ')}, ` +
-            `and that token can fetch the CA keys from a server. See ${(0,manual/* manualLink */.RV)('docs/security.md#the-server-token')}.`);
+            `and that token can fetch the CA keys from a server. See ${(0,manual/* manualLink */.RV)('docs/reference/security.md#the-server-token')}.`);
     }
     const sharedPaths = [...keys.external];
     const snapshotDirectory = findCustomSnapshotDirectory(status);
@@ -16386,7 +16386,7 @@ function adviseCatchingUp({ place }, id) {
 
 
 
-const MIGRATION_GUIDE = 'docs/recovery.md#if-the-migration-to-etcd-fails';
+const MIGRATION_GUIDE = 'docs/trouble/recovery.md#if-the-migration-to-etcd-fails';
 const unfinishedMigration = (facts) => listMigratingServers(facts).map((host) => {
     const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
     const actions = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .returnToSqlite */ .qn)(host);
@@ -16673,7 +16673,7 @@ function describeFix(facts, hosts) {
     if (isDowngrade && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsHaltedRelease */ .CJ)(facts, hosts))
         return `That release has failed or was abandoned. To go back, ${(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     if (isDowngrade)
-        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
+        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/guide/upgrade-k3s.md#go-back')}.`;
     const tooOld = hosts.find((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(host.nodeVersion, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
@@ -18041,12 +18041,12 @@ function adviseReplacingVoter(facts, host) {
     if (replacement?.kind === 'found')
         return adviseMove(facts, host, replacement.host);
     if (replacement?.kind === 'none') {
-        const text = `${replacement.why} If ${describeLoss(facts, host)}, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/repair-server.md#without-a-spare-agent')}.`;
+        const text = `${replacement.why} If ${describeLoss(facts, host)}, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/trouble/repair-server.md#without-a-spare-agent')}.`;
         return { text, actions: adviseManualEdit(facts, host, 'nobody', 'replace it in the inventory').actions };
     }
     if (host.isTakenOut)
         return {
-            text: `If ${name} never returns, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/maintenance.md#if-it-never-returns')}.`,
+            text: `If ${name} never returns, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/guide/reboot-or-restart.md#if-it-never-returns')}.`,
             actions: [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ],
         };
     const text = `If ${describeLoss(facts, host)}, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ)} to find a replacement.`;
@@ -19024,7 +19024,7 @@ function adviseOrphanedGuards(facts, evidence) {
     const cause = 'No host has a datastore, and the guards keep k3s from bootstrapping a new cluster. ' +
         `If a disk is not mounted, mount it. ${_host_installation_js__WEBPACK_IMPORTED_MODULE_5__/* .PULL_BEFORE_BOOTSTRAP */ .pO}`;
     const ifUninstalled = "If k3s was uninstalled on purpose, remove fleet-role's files";
-    const byManual = `${cause} ${ifUninstalled}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}.`;
+    const byManual = `${cause} ${ifUninstalled}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/hosts.md#remove-fleet-role-from-the-whole-cluster')}.`;
     if ((0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .findRecordedSqliteServer */ .l8)(facts) !== undefined)
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${byManual} Otherwise, ${(0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .describeSqliteRestore */ .mv)()}.`), ...removals);
     if (evidence !== undefined && (0,_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .newestSnapshot */ .pZ)(evidence, facts.hosts) !== null) {
@@ -21251,7 +21251,7 @@ function upgradePathWarnings({ before, after, kept }, pairs, change) {
     const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
     const agents = datastore === null || (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .mayGoBackInPlace */ .rc)(from, to, datastore === 'etcd')
         ? ''
-        : ` If it has failed only on agents, take only those back: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md#take-the-agents-back')}.`;
+        : ` If it has failed only on agents, take only those back: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/upgrade-k3s.md#take-the-agents-back')}.`;
     const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngrade */ .gV)(from, to, datastore)}${agents}`;
     return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
@@ -21287,7 +21287,7 @@ function adviseOnVersion({ after }, pairs, version, hasFault) {
         return `${order} ${unchecked.cause} ${unchecked.fix}`;
     const hasKnownIssue = pairs.some(({ host }) => (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .issuesIn */ .sQ)(version, (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .listExposures */ .v7)(host, undefined)).length > 0);
     if (!hasKnownIssue)
-        return `${order} See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md')}.`;
+        return `${order} See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/upgrade-k3s.md')}.`;
     return `${order} ${version} has a known issue with vpn-auth, so read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
 }
 function isUpgradeSettingInEffect({ isEnabled, settings }) {
@@ -23424,7 +23424,7 @@ function addAgentThrough(host, detour) {
     return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
 }
 function adviseIfServerDown() {
-    return `If a server is down, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/repair-server.md#without-a-spare-agent')} instead.`;
+    return `If a server is down, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/trouble/repair-server.md#without-a-spare-agent')} instead.`;
 }
 function addAgentBeforeApply(host) {
     return (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_5__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);
@@ -23498,7 +23498,7 @@ function explainManualRestart({ name }) {
     return `${name} runs the in-cluster Headscale and cannot rejoin by itself after a restart, so fleet-role does not restart it.`;
 }
 function adviseManualRestart(purpose) {
-    return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/collection.md#an-in-cluster-headscale')}.`;
+    return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/collection.md#an-in-cluster-headscale')}.`;
 }
 function findManuallyRestartedServer({ hosts, servers }) {
     return servers.length > 1 ? hosts.find(({ hostsHeadscale }) => hostsHeadscale) : undefined;
@@ -23647,7 +23647,7 @@ function urlForContainer(host, role, joinUrl) {
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
 
 function adviseSettingToken() {
-    return `Set token to the cluster's token, in a wholly encrypted file (see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/playbooks.md')}).`;
+    return `Set token to the cluster's token, in a wholly encrypted file (see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/playbooks.md')}).`;
 }
 function readToken(inventory, host) {
     if (inventory.valuesOf(host, 'token').length === 0)
@@ -23662,7 +23662,7 @@ function inlineTokenFault({ role, token }) {
         return null;
     return {
         cause: `${token.variable} is an inline !vault value. With a current Ansible, k3s-ansible writes its ciphertext to a server as the token, and k3s no longer starts.`,
-        fix: `Put the plain value of ${token.variable} in a wholly encrypted file (see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/playbooks.md')}) before you run k3s-ansible.`,
+        fix: `Put the plain value of ${token.variable} in a wholly encrypted file (see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/playbooks.md')}) before you run k3s-ansible.`,
     };
 }
 function inlineTokenWarnings({ hosts }) {
@@ -25606,7 +25606,7 @@ function problemAtVariable(host, code, short, message, hosts = [host.name]) {
 /* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50278);
 
 
-const KNOWN_ISSUES_GUIDE = 'docs/upgrade-k3s.md#known-issues';
+const KNOWN_ISSUES_GUIDE = 'docs/guide/upgrade-k3s.md#known-issues';
 const KNOWN_ISSUES = {
     'vpn-auth': {
         effect: 'gives the kubelet a wrong address or certificate if vpn-auth is used without the tailnet address as node-ip, so "kubectl logs" and metrics fail (k3s issue 13659)',
@@ -25696,10 +25696,10 @@ function issuesIn(version, exposures) {
 
 
 const BACKUPS = {
-    etcd: { name: 'snapshot', guide: 'docs/upgrade-k3s.md#go-back-by-snapshot' },
-    sqlite: { name: 'SQLite backup', guide: 'docs/recovery.md#restore-a-sqlite-backup' },
+    etcd: { name: 'snapshot', guide: 'docs/guide/upgrade-k3s.md#go-back-by-snapshot' },
+    sqlite: { name: 'SQLite backup', guide: 'docs/trouble/recovery.md#restore-a-sqlite-backup' },
 };
-const PUT_BACK_GUIDE = 'docs/upgrade-k3s.md#put-the-old-release-back-on-a-host';
+const PUT_BACK_GUIDE = 'docs/guide/upgrade-k3s.md#put-the-old-release-back-on-a-host';
 const ETCD_BOUNDARIES = [
     {
         since: 'v1.33.11-rc1',
@@ -32669,7 +32669,7 @@ function keptFileNotes(facts, hosts) {
             ? `the Compose override and fleet-role.d in ${host.directory}`
             : 'the systemd drop-ins and /etc/github-runner';
         const member = isMember ? ' Its etcd member stays too, and counts towards quorum.' : '';
-        const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/adopt.md#a-host-is-dead')}.`;
+        const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/adoption.md#a-host-is-dead')}.`;
         return { code: 'unreachable', message, hosts: [name] };
     });
 }
@@ -33846,7 +33846,7 @@ function unguardedServerNote(facts, host) {
         return null;
     if (host.desiredRole !== 'agent')
         return null;
-    const message = `${host.name} ${facts.isKnownUnadopted ? 'has no' : 'may have no active'} guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${(0,manual/* manualLink */.RV)('docs/adopt.md#a-server-is-already-dead')}.`;
+    const message = `${host.name} ${facts.isKnownUnadopted ? 'has no' : 'may have no active'} guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${(0,manual/* manualLink */.RV)('docs/reference/adoption.md#a-server-is-already-dead')}.`;
     return { code: 'unreachable', message, hosts: [host.name] };
 }
 function hostNote(facts, host) {
@@ -34146,7 +34146,7 @@ function totalLossRefusals({ desired: { base, cluster } }) {
     const hosts = base.servers;
     if (hosts.length === 0 || !hosts.every((name) => (0,lost_hosts/* addsLostHost */.XD)(base, cluster, name)))
         return [];
-    const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see ${(0,manual/* manualLink */.RV)('docs/recovery.md#restore-a-snapshot')}. If the previous commit was never applied, revert it first, in a separate commit.`;
+    const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md#restore-a-snapshot')}. If the previous commit was never applied, revert it first, in a separate commit.`;
     return [{ code: 'no-majority', message, hosts }];
 }
 function serverRenameRefusals(state) {
@@ -38534,7 +38534,7 @@ const checkUsableServer = (facts, survivor, { snapshot }) => {
     }
     const hasLostSqlite = (0,_diagnosis_outage_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_3__/* .findRecordedSqliteServer */ .l8)(facts) === survivor && !survivor.hasEtcdDatastore;
     if (survivor.isOnSqlite || (hasLostSqlite && snapshot === null)) {
-        const fix = `Restore a backup as ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)('docs/recovery.md#restore-a-sqlite-backup')} describes.`;
+        const fix = `Restore a backup as ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)('docs/trouble/recovery.md#restore-a-sqlite-backup')} describes.`;
         return unusable(`${name} uses SQLite, which has no quorum.`, fix);
     }
     if (snapshot === null) {
@@ -39167,7 +39167,7 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 
 
 
-const GO_BACK = 'docs/upgrade-k3s.md#go-back';
+const GO_BACK = 'docs/guide/upgrade-k3s.md#go-back';
 function declareAgain({ host }, version) {
     return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again`;
 }
@@ -44781,7 +44781,7 @@ function findRestartProblem(scope, role, token, accepted, starts) {
     if (!accepted.some((each) => acceptsCa(token, each))) {
         if (scope.restartedServers.length > 0)
             return { problem: 'is tied to a CA that the restarted servers do not use', isFatal: true };
-        const addendum = `After "rotate-ca", follow ${(0,manual/* manualLink */.RV)('docs/maintenance.md#renew-certificates')} instead.`;
+        const addendum = `After "rotate-ca", follow ${(0,manual/* manualLink */.RV)('docs/guide/reboot-or-restart.md#renew-certificates')} instead.`;
         return { problem: 'is tied to a CA that no server uses now', isFatal: true, addendum };
     }
     if (!hasPassword(accepted, token)) {
@@ -44888,11 +44888,11 @@ function describeFix({ facts }, { host }, { kind }) {
     switch (kind) {
         case 'layout':
             if (facts.state.intent.maintenance?.followsApply)
-                return `Upgrade with your own command: see ${(0,manual/* manualLink */.RV)('docs/upgrade-k3s.md#upgrade-with-your-own-command')}.`;
+                return `Upgrade with your own command: see ${(0,manual/* manualLink */.RV)('docs/guide/upgrade-k3s.md#upgrade-with-your-own-command')}.`;
             return (0,tools_advice/* upgradeOneHost */.dx)(host);
         case 'read-only':
             return ('Make the directory writable, then run this again. If k3s belongs to the operating system image, see ' +
-                `${(0,manual/* manualLink */.RV)('docs/maintenance.md#the-command')}.`);
+                `${(0,manual/* manualLink */.RV)('docs/guide/reboot-or-restart.md#the-command')}.`);
         case 'download':
             return 'Run this again. If a mirror fails in the same way, copy the release to it again.';
         case 'release':
@@ -46925,7 +46925,7 @@ function describeNextStep({ servers, hosts }, finalVoters) {
     if (missing.length === 0)
         return `Run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('status')} for the next step.`;
     const fix = `repair or replace ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(missing)}`;
-    return `Next, ${fix}. For the commands, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('status')} or see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/recovery.md#5-restore-fault-tolerance')}. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseAgainstPlaybook */ .Br)(hosts[0])}`;
+    return `Next, ${fix}. For the commands, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('status')} or see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/trouble/recovery.md#5-restore-fault-tolerance')}. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseAgainstPlaybook */ .Br)(hosts[0])}`;
 }
 
 
@@ -47110,7 +47110,7 @@ function describeLastResort(cluster) {
     const isPossible = quorum && enabled && lastApplied.state === 'found' && situation !== 'in-progress';
     if (!isPossible || describeHealth(cluster) !== 'is unhealthy')
         return [];
-    return [`If no fix helps, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/troubleshooting.md#keep-what-works')}.`];
+    return [`If no fix helps, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/trouble/troubleshooting.md#keep-what-works')}.`];
 }
 function toItem({ code, message, commands, remedy }) {
     return { code, text: message, commands, remedy };
@@ -48670,7 +48670,7 @@ function listInstallationSteps(report, plan, added) {
         cli: 'commit and run "fleet-role apply", or merge if you use the GitHub workflow.',
     });
     return [
-        `Set up SSH access to ${formatHosts(added)}, and extend any tailnet grant: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)('docs/nodes.md#set-up-ssh-access')}.`,
+        `Set up SSH access to ${formatHosts(added)}, and extend any tailnet grant: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)('docs/guide/add-or-remove-nodes.md#set-up-ssh-access')}.`,
         (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({
             action: `On this branch, run ${init}, which gives the workflow access.`,
             cli: `If you use the GitHub workflow, run ${init}, which gives it access.`,
@@ -49113,7 +49113,7 @@ function describeWayBack(plan) {
     if (plan.purpose.some((goal) => (0,outline_goals/* changesRoles */.pZ)(goal) && goal.kind !== 'rejoin'))
         return 'To give the change up, revert its commit.';
     if ((0,outline_goals/* hasGoal */.st)(plan, 'upgrade'))
-        return `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/upgrade-k3s.md#go-back')}.`;
+        return `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/guide/upgrade-k3s.md#go-back')}.`;
     const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
     return abandon && (0,outline_goals/* hasGoal */.st)(plan, 'restart') ? `To give the restart up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}.` : null;
 }

@@ -93,7 +93,7 @@ async function resolveMove(project, request, history) {
     }
     const first = chooseFirstServer(cluster, from);
     if (isLost && first === undefined)
-        throw new errors/* UserError */.yo(`${from} is the only server, so ${to} has no other server to join. See ${(0,manual/* manualLink */.RV)('docs/recovery.md')}.`);
+        throw new errors/* UserError */.yo(`${from} is the only server, so ${to} has no other server to join. See ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md')}.`);
     const addsLostHost = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
     return { ...request, cluster, isDeclared: isToServer, addsLostHost, first: first?.name ?? to };
 }
@@ -127,7 +127,7 @@ function describeChoices(clusters, role) {
     const hosts = clusters.flatMap((cluster) => cluster.hosts).filter((host) => host.role === role);
     const names = hosts.map(({ name }) => name);
     if (names.length === 0)
-        return `The cluster has no ${role}. See ${(0,manual/* manualLink */.RV)('docs/nodes.md#add-a-node')}.`;
+        return `The cluster has no ${role}. See ${(0,manual/* manualLink */.RV)('docs/guide/add-or-remove-nodes.md#add-a-node')}.`;
     const rule = role === 'server' ? 'The first host must be a server' : 'The second host must be an agent';
     return `${rule}: ${(0,lists/* listNames */.Zv)(names, 20)}.`;
 }

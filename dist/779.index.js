@@ -166,7 +166,7 @@ function messagesUrl() {
 function pageAtUrl(word) {
     if (!isOnWeb() || !word.startsWith(root))
         return null;
-    return /^docs\/[\w-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
+    return /^docs\/[\w/-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
 }
 function describeCodeReference() {
     return `Message codes are explained in ${manualLink('docs/messages.md')}`;
@@ -1061,7 +1061,7 @@ const QUOTED_COMMAND = `${OPENING_QUOTE}${FIRST_WORD} ${ARGUMENTS}${CLOSING_QUOT
 const TEMPLATE_SETTING = String.raw `\w+(?:: |=)"\{\{ [^\n]*? \}\}"`;
 const KNOWN_HOSTS_LINE = String.raw `"\S+ (?:ssh|ecdsa|sk)-\S+ [\w+/=]+"`;
 const LOG_LINE = `(?<=logged: )${_text_code_spans_js__WEBPACK_IMPORTED_MODULE_0__/* .CODE_SPAN */ .$p}`;
-const MANUAL_PAGE = String.raw `(?<!\S)(?:'/[^'\n]*|\S*)/docs/[\w-]+\.md\S*`;
+const MANUAL_PAGE = String.raw `(?<!\S)(?:'/[^'\n]*|\S*)/docs/[\w/-]+\.md\S*`;
 const UNBREAKABLE = new RegExp(String.raw `(?:${LOG_LINE}|${QUOTED_COMMAND}|${TEMPLATE_SETTING})\S*|${KNOWN_HOSTS_LINE}|${MANUAL_PAGE}`);
 const WORDS = new RegExp(String.raw `${UNBREAKABLE.source}|\S+`, 'g');
 function hasUnbreakableText(line) {

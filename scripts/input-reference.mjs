@@ -1,4 +1,4 @@
-// Generates the tables in docs/inputs.md from action.yml. With `--check`, fails if they are out of date instead.
+// Generates the tables in docs/reference/inputs.md from action.yml. With `--check`, fails if they are out of date instead.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'yaml';
 
@@ -20,7 +20,7 @@ const tables = {
   ),
 };
 
-const current = read('docs/inputs.md');
+const current = read('docs/reference/inputs.md');
 let generated = current;
 for (const [name, text] of Object.entries(tables)) {
   generated = generated.replace(
@@ -29,8 +29,8 @@ for (const [name, text] of Object.entries(tables)) {
   );
 }
 if (generated !== current && process.argv[2] === '--check') {
-  console.error('docs/inputs.md does not match action.yml. Run "npm run docs".');
+  console.error('docs/reference/inputs.md does not match action.yml. Run "npm run docs".');
   process.exitCode = 1;
 } else if (generated !== current) {
-  writeFileSync(new URL('../docs/inputs.md', import.meta.url), generated);
+  writeFileSync(new URL('../docs/reference/inputs.md', import.meta.url), generated);
 }

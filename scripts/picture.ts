@@ -19,7 +19,7 @@ const DIFF_CLASSES: Readonly<Record<string, string>> = { '-': 'pl-md', '+': 'pl-
 async function filesOfMove(): Promise<readonly Record<string, string>[]> {
   const user = await Workstation.create();
   try {
-    const [inventory = ''] = blocks('yaml', read('docs/tutorial.md'));
+    const [inventory = ''] = blocks('yaml', read('docs/guide/tutorial.md'));
     const [diff = ''] = blocks('diff', read('README.md'));
     await user.commit({ 'inventory.yml': inventory });
     await user.run(['init', '--yes', '--no-workflow', '--no-observe']);

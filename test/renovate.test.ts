@@ -59,7 +59,9 @@ describe('the lines that Renovate updates', () => {
   test('are the version lines of the examples and the manual, and nothing like them', () => {
     expect(versionsIn('inventory.yml', read('examples/k3s-ansible/inventory.yml'))).toEqual([RELEASE]);
 
-    const pages = ['docs/upgrade-k3s.md', 'docs/variables.md', 'examples/renovate/README.md'].map(read).join('\n');
+    const pages = ['docs/guide/upgrade-k3s.md', 'docs/reference/variables.md', 'examples/renovate/README.md']
+      .map(read)
+      .join('\n');
     const documented = ['yaml', 'ini', 'diff']
       .flatMap((language) => blocks(language, pages))
       .flatMap((text) => text.match(/^.*[:=] ?"?v1\.\d+\.\d+[+-]k3s\d.*$/gm) ?? [])

@@ -29,7 +29,7 @@ jobs:
       matrix:
         include:
           # The systemd jobs run the release in `binary`, from the stable channel's minor release. A download is verified
-          # by its release's checksum file, so to raise a release, change it here and in docs/test-cluster.md.
+          # by its release's checksum file, so to raise a release, change it here and in docs/reference/test-cluster.md.
           - { layout: k3s-ansible, scenario: lifecycle, binary: v1.36.5+k3s1 }
           - { layout: k3s-ansible, scenario: recover, binary: v1.36.5+k3s1 }
           # Starts with one server on SQLite.

@@ -23,15 +23,15 @@ export function hintFor(word: string): string | null {
     ],
     [
       /^(?:add|join)(?:-node)?$/,
-      `Add the host to the inventory as an agent, install k3s on it, ${apply}. See ${manualLink('docs/nodes.md#add-a-node')}.`,
+      `Add the host to the inventory as an agent, install k3s on it, ${apply}. See ${manualLink('docs/guide/add-or-remove-nodes.md#add-a-node')}.`,
     ],
     [
       /^(?:remove|delete|rm)(?:-node)?$/,
-      `Delete the host from the inventory, ${apply}. See ${manualLink('docs/nodes.md#remove-a-node')}.`,
+      `Delete the host from the inventory, ${apply}. See ${manualLink('docs/guide/add-or-remove-nodes.md#remove-a-node')}.`,
     ],
     [/^replace$/, 'To replace a server with an agent, run "fleet-role move OLD NEW". Add --lost if OLD is dead.'],
     [/^reboot$/, 'Run "fleet-role drain HOST", reboot the machine, and run "fleet-role uncordon HOST".'],
-    [/^restore$/, `To restore lost quorum or an etcd snapshot, see ${manualLink('docs/recovery.md')}.`],
+    [/^restore$/, `To restore lost quorum or an etcd snapshot, see ${manualLink('docs/trouble/recovery.md')}.`],
     [/^(?:rollback|revert|undo)$/, 'To undo a role change, revert its commit with git, and run "fleet-role apply".'],
   ];
   return hints.find(([guess]) => guess.test(word))?.[1] ?? null;

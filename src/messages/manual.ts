@@ -1,5 +1,5 @@
 // Names a page of the manual so that the reader can open it. The operator works in the fleet repository, where a path
-// such as `docs/recovery.md` does not exist, so a message gives the page's URL or the path of the installed file.
+// such as `docs/trouble/recovery.md` does not exist, so a message gives the page's URL or the path of the installed file.
 //
 // The entry point sets the manual's location after the modules are loaded. A message that names a page must therefore
 // be built in a function, and not in a constant.
@@ -36,7 +36,7 @@ export function messagesUrl(): string | null {
 /** The page whose URL this word is; null for any other word, including any other URL. */
 export function pageAtUrl(word: string): string | null {
   if (!isOnWeb() || !word.startsWith(root)) return null;
-  return /^docs\/[\w-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
+  return /^docs\/[\w/-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
 }
 
 /** Accompanies terminal output that shows a message code. In Markdown, each code is a link instead. */

@@ -60,7 +60,7 @@ export async function resolveMove(project: Project, request: Request, history: H
   const first = chooseFirstServer(cluster, from);
   if (isLost && first === undefined)
     throw new UserError(
-      `${from} is the only server, so ${to} has no other server to join. See ${manualLink('docs/recovery.md')}.`,
+      `${from} is the only server, so ${to} has no other server to join. See ${manualLink('docs/trouble/recovery.md')}.`,
     );
   const addsLostHost = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
   return { ...request, cluster, isDeclared: isToServer, addsLostHost, first: first?.name ?? to };
@@ -114,7 +114,8 @@ function unknownHostError(
 function describeChoices(clusters: readonly Cluster[], role: Role): string {
   const hosts = clusters.flatMap((cluster) => cluster.hosts).filter((host) => host.role === role);
   const names = hosts.map(({ name }) => name);
-  if (names.length === 0) return `The cluster has no ${role}. See ${manualLink('docs/nodes.md#add-a-node')}.`;
+  if (names.length === 0)
+    return `The cluster has no ${role}. See ${manualLink('docs/guide/add-or-remove-nodes.md#add-a-node')}.`;
   const rule = role === 'server' ? 'The first host must be a server' : 'The second host must be an agent';
   return `${rule}: ${listNames(names, 20)}.`;
 }

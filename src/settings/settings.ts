@@ -194,14 +194,14 @@ function checkCommandInputs(settings: Settings): void {
   }
   if (settings.command !== null && !settings.command.includes('FLEET_ROLE_HOST')) {
     throw new UserError(
-      `The ${optionNamed('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see ${manualLink('docs/playbooks.md')}. In a shell, put the whole command in single quotes.`,
+      `The ${optionNamed('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see ${manualLink('docs/reference/playbooks.md')}. In a shell, put the whole command in single quotes.`,
     );
   }
   const isRestart = command?.inputs.includes('command') === true && !command.upgrades;
   const mayLeaveUnchanged = isRestart && (settings.command !== null || settings.abandon);
   if (settings.allowUnchanged && !mayLeaveUnchanged) {
     throw new UserError(
-      `Only a restart with the ${optionNamed('command')} can leave a node unchanged. Remove the ${optionNamed('allow-unchanged')}, or see ${manualLink('docs/playbooks.md#one-node-at-a-time')}.`,
+      `Only a restart with the ${optionNamed('command')} can leave a node unchanged. Remove the ${optionNamed('allow-unchanged')}, or see ${manualLink('docs/reference/playbooks.md#one-node-at-a-time')}.`,
     );
   }
 }

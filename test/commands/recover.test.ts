@@ -66,7 +66,7 @@ test('a recovery names the servers that it could not rejoin', async () => {
   session.state = quiesce(['n2', 'n3'].reduce(powerOff, session.state));
   const screen = await session.run('recover n1 --force-unreachable --confirm k3s_cluster');
   expect(flat(screen)).toContain('Next, repair or replace n2 and n3. For the commands, run');
-  expect(screen).toContain('docs/recovery.md#5-restore-fault-tolerance');
+  expect(screen).toContain('docs/trouble/recovery.md#5-restore-fault-tolerance');
 });
 
 test('a recovery that has rejoined every server advises no replacement', async () => {

@@ -118,8 +118,8 @@ const choices = [...settings.matchAll(/choice\('([a-z-]+)', (\[.*?\]|\w+)/gs)].m
     ...matches(values, /\b([A-Z_]+)\b/g).flatMap((constant) => literals(constants, `const ${constant} =`)),
   ],
 ]);
-// Older releases have these tables in the second or the third file, some without the prefix in their names.
-const variableTables = read('docs/variables.md', 'docs/inventory.md', 'README.md');
+// Older releases have these tables in one of the later files, some without the prefix in their names.
+const variableTables = read('docs/reference/variables.md', 'docs/variables.md', 'docs/inventory.md', 'README.md');
 const contract = {
   inputs: Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default])),
   choices: Object.fromEntries(choices),

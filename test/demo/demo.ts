@@ -63,5 +63,5 @@ test('the demo', async () => {
   show(await push());
   showHosts(session.state, start);
 
-  console.log('\nTo try this on real machines, start with docs/test-cluster.md.');
+  console.log('\nTo try this on real machines, start with docs/reference/test-cluster.md.');
 });

@@ -28,12 +28,12 @@ test('the links that this version prints work', () => {
     .join('\n')
     .replace(/^\s*(?:\/\/|\/?\*|#).*/gm, '');
   const links = [...source.matchAll(/\bdocs\/[\w./-]+\.(?:md|json)(?:#[\w-]+)?/g)].map(([link]) => link);
-  expect(links).toContain('docs/upgrade-k3s.md#go-back');
+  expect(links).toContain('docs/guide/upgrade-k3s.md#go-back');
   expect([...links, ...Object.values(TOOLS).map(({ guide }) => guide)].filter(isBroken)).toEqual([]);
 });
 
 test('the links in the schemas work', () => {
-  const links = SCHEMAS.flatMap((path) => read(path).match(/[\w-]+\.md(?:#[\w-]+)?/g) ?? []);
-  expect(links).toContain('status.md#remedies');
+  const links = SCHEMAS.flatMap((path) => read(path).match(/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []);
+  expect(links).toContain('messages.md');
   expect(links.filter((link) => isBroken(`docs/${link}`))).toEqual([]);
 });

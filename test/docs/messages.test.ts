@@ -38,6 +38,6 @@ test('no heading or row repeats an anchor', () => {
 // Messages name checks too, and a reader cannot tell those names from codes.
 test('the row "preflight" leads to the lists of checks', () => {
   const row = /^\| <a id="preflight">.*/m.exec(read(PAGE))?.[0];
-  expect(row).toContain('(rules.md#preflight-checks)');
-  expect(row).toContain('(rules.md#checks-around-a-restart)');
+  expect(row).toContain('(reference/checks.md#preflight-checks)');
+  expect(row).toContain('(reference/checks.md#checks-around-a-restart)');
 });

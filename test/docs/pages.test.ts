@@ -24,7 +24,7 @@ const pages = [
   ...readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`),
 ];
 
-test('docs/inputs.md has the inputs and outputs of action.yml', async () => {
+test('docs/reference/inputs.md has the inputs and outputs of action.yml', async () => {
   const script = join(root, 'scripts/input-reference.mjs');
   expect(await tryCommand(process.execPath, [script, '--check'])).toMatchObject({ code: 0, stderr: '' });
 });
@@ -34,30 +34,29 @@ interface Step {
   readonly with?: Readonly<Record<string, string>>;
 }
 
-test.each([...readmeWorkflows(), ...blocks('yaml', read('docs/recovery.md'))].filter((text) => /^jobs:/m.test(text)))(
-  'documented workflow %# is valid for GitHub and fleet-role',
-  (text) => {
-    expect(workflowProblems(text)).toEqual([]);
-    for (const [, uses] of text.matchAll(/uses: *(.*)$/gm)) expect(uses).toMatch(/^[\w.-]+\/[\w.-]+@SHA # vX\.Y\.Z$/);
-    const { jobs } = parse(text) as { jobs: Readonly<Record<string, { readonly steps: readonly Step[] }>> };
-    const steps = Object.values(jobs).flatMap((job) => job.steps);
-    const { inputs } = parse(read('action.yml')) as { inputs: Readonly<Record<string, { readonly default: string }>> };
-    for (const { with: given = {} } of steps.filter(({ uses }) => uses.includes('/fleet-role@'))) {
-      for (const name of Object.keys(given)) expect(Object.keys(inputs)).toContain(name);
-      // Replace the expressions that GitHub would evaluate.
-      const values: Readonly<Record<string, string>> = {
-        ...given,
-        ...(given.host === undefined ? {} : { host: 'node1', mode: 'rejoin' }),
-      };
-      const value = (name: string): string => values[name]?.replace(/\$\{\{.*/, '') ?? inputs[name]?.default ?? '';
-      expect(() => readSettings(value)).not.toThrow();
-    }
-  },
-);
+test.each(
+  [...readmeWorkflows(), ...blocks('yaml', read('docs/trouble/recovery.md'))].filter((text) => /^jobs:/m.test(text)),
+)('documented workflow %# is valid for GitHub and fleet-role', (text) => {
+  expect(workflowProblems(text)).toEqual([]);
+  for (const [, uses] of text.matchAll(/uses: *(.*)$/gm)) expect(uses).toMatch(/^[\w.-]+\/[\w.-]+@SHA # vX\.Y\.Z$/);
+  const { jobs } = parse(text) as { jobs: Readonly<Record<string, { readonly steps: readonly Step[] }>> };
+  const steps = Object.values(jobs).flatMap((job) => job.steps);
+  const { inputs } = parse(read('action.yml')) as { inputs: Readonly<Record<string, { readonly default: string }>> };
+  for (const { with: given = {} } of steps.filter(({ uses }) => uses.includes('/fleet-role@'))) {
+    for (const name of Object.keys(given)) expect(Object.keys(inputs)).toContain(name);
+    // Replace the expressions that GitHub would evaluate.
+    const values: Readonly<Record<string, string>> = {
+      ...given,
+      ...(given.host === undefined ? {} : { host: 'node1', mode: 'rejoin' }),
+    };
+    const value = (name: string): string => values[name]?.replace(/\$\{\{.*/, '') ?? inputs[name]?.default ?? '';
+    expect(() => readSettings(value)).not.toThrow();
+  }
+});
 
-test('docs/rules.md lists every check, in order', () => {
+test('docs/reference/checks.md lists every check, in order', () => {
   const codesUnder = (heading: string) =>
-    read('docs/rules.md')
+    read('docs/reference/checks.md')
       .split(/^## /m)
       .find((section) => section.startsWith(heading))
       ?.match(/(?<=^\| `)[a-z-]+/gm);

@@ -3,7 +3,7 @@ import { TOOLS } from '../../src/fleet/tools/tools.js';
 import type { ActionResult } from '../helpers/action.js';
 import type { Fleet, Roles, ToolName } from '../test-fleet/fleet.js';
 
-// An operator who runs a playbook as fleet-role's messages and docs/playbooks.md say.
+// An operator who runs a playbook as fleet-role's messages and docs/reference/playbooks.md say.
 
 export function installationAdvice({ outputs, log }: ActionResult): string {
   const [{ refusals, notes }] = JSON.parse(outputs.plan ?? '').clusters;

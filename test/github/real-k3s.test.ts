@@ -92,7 +92,7 @@ test('each job uploads its logs under a name of its own', () => {
 });
 
 test("the test cluster's page installs and upgrades to the same releases as the workflow", () => {
-  const page = read('docs/test-cluster.md');
+  const page = read('docs/reference/test-cluster.md');
   expect(parse(blocks('yaml', page)[0]).k3s_cluster.vars.k3s_version).toBe(STABLE);
   expect(page).toContain(`k3s_version: ${NEXT}`);
 });

@@ -3,15 +3,16 @@ import { parseArgs } from 'node:util';
 import { Vault } from 'ansible-vault';
 import { split } from 'shlex';
 
-/** The sections of docs/playbooks.md by heading. */
+/** The sections of docs/reference/playbooks.md by heading. */
 export function guideSections(): ReadonlyMap<string, string> {
-  const sections = readFileSync(new URL('../../docs/playbooks.md', import.meta.url), 'utf8').split(/^## /m);
+  const sections = readFileSync(new URL('../../docs/reference/playbooks.md', import.meta.url), 'utf8').split(/^## /m);
   return new Map(sections.map((text) => [text.slice(0, text.indexOf('\n')), text]));
 }
 
 /** A playbook of examples/playbooks, by the link in a tool's section of the guide. */
 export function guidePlaybook(title: string, name: string): string {
-  const [, path] = new RegExp(`\\(\\.\\./(examples/\\S+/${name})\\)`).exec(guideSections().get(title) ?? '') ?? [];
+  const [, path] =
+    new RegExp(`\\(\\.\\./\\.\\./(examples/\\S+/${name})\\)`).exec(guideSections().get(title) ?? '') ?? [];
   if (path === undefined) throw new Error(`the guide has no ${name} for ${title}`);
   return readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 }

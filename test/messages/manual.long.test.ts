@@ -45,7 +45,7 @@ test('a page that the CLI names can be opened from the fleet repository', async 
 
 test('a release names the page on GitHub, at its own version', async () => {
   const { screen } = await planWithCopy({ repository: 'github:OWNER/fleet-role' });
-  expect(screen).toContain(`${RELEASE}docs/repair-server.md#without-a-spare-agent`);
+  expect(screen).toContain(`${RELEASE}docs/trouble/repair-server.md#without-a-spare-agent`);
 });
 
 test('the Action links to the page at its own version, even if a hidden value is part of the URL', async () => {
@@ -62,7 +62,7 @@ test('the Action links to the page at its own version, even if a hidden value is
       GITHUB_ACTION_REF: 'v1',
     },
   });
-  expect(outputs.summary).toMatch(/\[`(docs\/upgrade-k3s.md)`\]\(http\S+\/homelab7\/fleet-role\/blob\/v1\/\1\)/);
+  expect(outputs.summary).toMatch(/\[`(docs\/guide\/upgrade-k3s.md)`\]\(http\S+\/homelab7\/fleet-role\/blob\/v1\/\1\)/);
 });
 
 test.each([
@@ -77,7 +77,9 @@ test.each([
 
 test('a section is set apart from the path of its file', () => {
   setManualRoot('/opt/fleet-role/');
-  expect(manualLink('docs/upgrade-k3s.md#go-back')).toBe('/opt/fleet-role/docs/upgrade-k3s.md (section go-back)');
+  expect(manualLink('docs/guide/upgrade-k3s.md#go-back')).toBe(
+    '/opt/fleet-role/docs/guide/upgrade-k3s.md (section go-back)',
+  );
 });
 
 test('a run that shows codes says once where they are explained, and still ends with its result', async () => {
@@ -99,5 +101,5 @@ test('a run that shows codes says once where they are explained, and still ends 
 
 test('no sentence in the source names a page without manualLink', () => {
   const sentences = globSync('src/**/*.ts', { cwd: root }).flatMap((path) => stringsIn(read(path), 'cli'));
-  expect(sentences.filter(({ text }) => /[ (]docs\/[\w-]+\.md/.test(text))).toEqual([]);
+  expect(sentences.filter(({ text }) => /[ (]docs\/[\w/-]+\.md/.test(text))).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { checkDataKept, checkNoSecondCluster, serverDefect, Violation } from './
 import { rankOf } from './releases.js';
 import type { World } from './world.js';
 
-// The steps of "Keep what works" in docs/troubleshooting.md, which the operator takes when the advice has run out.
+// The steps of "Keep what works" in docs/trouble/troubleshooting.md, which the operator takes when the advice has run out.
 
 /** Returns whether the manual allows the procedure for this cluster. */
 export async function keepWhatWorks(world: World): Promise<boolean> {

@@ -156,14 +156,14 @@ export function adviseReplacingVoter(facts: Facts, host: HostFacts): GiveUpAdvic
   const replacement = facts.state.observed.replacements?.get(name);
   if (replacement?.kind === 'found') return adviseMove(facts, host, replacement.host);
   if (replacement?.kind === 'none') {
-    const text = `${replacement.why} If ${describeLoss(facts, host)}, see ${manualLink('docs/repair-server.md#without-a-spare-agent')}.`;
+    const text = `${replacement.why} If ${describeLoss(facts, host)}, see ${manualLink('docs/trouble/repair-server.md#without-a-spare-agent')}.`;
     return { text, actions: adviseManualEdit(facts, host, 'nobody', 'replace it in the inventory').actions };
   }
   // This run has not looked for a replacement, so the usual advice is to let `fleet-role status` find one. That command
   // proposes none for a server that `fleet-role drain` has taken out, because such a server is expected to return.
   if (host.isTakenOut)
     return {
-      text: `If ${name} never returns, see ${manualLink('docs/maintenance.md#if-it-never-returns')}.`,
+      text: `If ${name} never returns, see ${manualLink('docs/guide/reboot-or-restart.md#if-it-never-returns')}.`,
       actions: [STATUS],
     };
   const text = `If ${describeLoss(facts, host)}, run ${quoteCommands(STATUS)} to find a replacement.`;

@@ -42,7 +42,7 @@ export function adviseOrphanedGuards(facts: Facts, evidence: StatusEvidence | un
     'No host has a datastore, and the guards keep k3s from bootstrapping a new cluster. ' +
     `If a disk is not mounted, mount it. ${PULL_BEFORE_BOOTSTRAP}`;
   const ifUninstalled = "If k3s was uninstalled on purpose, remove fleet-role's files";
-  const byManual = `${cause} ${ifUninstalled}: see ${manualLink('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}.`;
+  const byManual = `${cause} ${ifUninstalled}: see ${manualLink('docs/reference/hosts.md#remove-fleet-role-from-the-whole-cluster')}.`;
 
   // Any etcd snapshot of a SQLite cluster is that of a migration which has failed or was undone.
   if (findRecordedSqliteServer(facts) !== undefined)

@@ -21,7 +21,7 @@ import { asSymptom, causeOnly, dependsOnCommit, type Situation } from '../situat
 // For example, one of three servers is down and a rollout is pending. The severity is `degraded`, and the headline
 // names only the server.
 
-/** In ascending order. docs/status.md#drift defines them. */
+/** In ascending order. docs/reference/status.md#drift defines them. */
 const SEVERITIES = ['none', 'warning', 'pending', 'unknown', 'error', 'degraded', 'outage'] as const;
 
 export type Severity = (typeof SEVERITIES)[number];

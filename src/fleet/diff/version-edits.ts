@@ -51,7 +51,7 @@ function upgradePathWarnings(
   const agents =
     datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd')
       ? ''
-      : ` If it has failed only on agents, take only those back: see ${manualLink('docs/upgrade-k3s.md#take-the-agents-back')}.`;
+      : ` If it has failed only on agents, take only those back: see ${manualLink('docs/guide/upgrade-k3s.md#take-the-agents-back')}.`;
   // The base's version may never have run, as when this edit follows the advice to install an intermediate release
   // first. A downgrade is therefore worded with less certainty than `upgrade` words it.
   const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${adviseDowngrade(from, to, datastore)}${agents}`;
@@ -87,7 +87,7 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
   const unchecked = describeUncheckedRelease(version);
   if (unchecked !== null) return `${order} ${unchecked.cause} ${unchecked.fix}`;
   const hasKnownIssue = pairs.some(({ host }) => issuesIn(version, listExposures(host, undefined)).length > 0);
-  if (!hasKnownIssue) return `${order} See ${manualLink('docs/upgrade-k3s.md')}.`;
+  if (!hasKnownIssue) return `${order} See ${manualLink('docs/guide/upgrade-k3s.md')}.`;
   return `${order} ${version} has a known issue with vpn-auth, so read ${manualLink(KNOWN_ISSUES_GUIDE)} first.`;
 }
 

@@ -24,7 +24,7 @@ export function addAgentThrough(host: Host, detour: Detour): string {
 
 /** For an offline plan, which cannot tell whether `addAgents` is safe. */
 export function adviseIfServerDown(): string {
-  return `If a server is down, follow ${manualLink('docs/repair-server.md#without-a-spare-agent')} instead.`;
+  return `If a server is down, follow ${manualLink('docs/trouble/repair-server.md#without-a-spare-agent')} instead.`;
 }
 
 /** Like `addAgents`, for an inventory with role changes that have not been applied. A full run would make them. */

@@ -13,7 +13,7 @@ export function explainManualRestart({ name }: { readonly name: string }): strin
 
 /** @param purpose what the restart is for, as a verb. */
 export function adviseManualRestart(purpose: 'restart' | 'upgrade'): string {
-  return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${manualLink('docs/collection.md#an-in-cluster-headscale')}.`;
+  return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${manualLink('docs/reference/collection.md#an-in-cluster-headscale')}.`;
 }
 
 /** The declared server of an in-cluster Headscale, unless it is the only server and so survives a restart. */

@@ -9,7 +9,7 @@ import type { AnsibleRun } from './ansible-run.js';
 // inline `!vault` value encrypted. Agents get the token through a string, which decrypts it.
 
 export function adviseSettingToken(): string {
-  return `Set token to the cluster's token, in a wholly encrypted file (see ${manualLink('docs/playbooks.md')}).`;
+  return `Set token to the cluster's token, in a wholly encrypted file (see ${manualLink('docs/reference/playbooks.md')}).`;
 }
 
 export function readToken(inventory: Inventory, host: string): DeclaredToken {
@@ -31,7 +31,7 @@ export function inlineTokenFault({ role, token }: Host): TokenFault | null {
   if (role !== 'server' || token.kind !== 'inline') return null;
   return {
     cause: `${token.variable} is an inline !vault value. With a current Ansible, k3s-ansible writes its ciphertext to a server as the token, and k3s no longer starts.`,
-    fix: `Put the plain value of ${token.variable} in a wholly encrypted file (see ${manualLink('docs/playbooks.md')}) before you run k3s-ansible.`,
+    fix: `Put the plain value of ${token.variable} in a wholly encrypted file (see ${manualLink('docs/reference/playbooks.md')}) before you run k3s-ansible.`,
   };
 }
 

@@ -4,12 +4,12 @@ import type { Host, ToolName } from '../fleet.js';
 import type { AnsibleRun } from './ansible-run.js';
 
 // What fleet-role knows about each provisioning tool. Messages take their advice from this table, and a test compares
-// docs/playbooks.md with it.
+// docs/reference/playbooks.md with it.
 //
 // No advice suits every tool. For example, `--limit HOST` adds an agent with k3s-ansible, but makes the PyratLabs role
 // start a separate cluster on that host. The advice for an unknown tool therefore names no playbook run at all.
 
-export const GUIDE = 'docs/playbooks.md';
+export const GUIDE = 'docs/reference/playbooks.md';
 export const ONE_AT_A_TIME: Page = `${GUIDE}#one-node-at-a-time`;
 
 /** What an inventory shows of a cluster. */

@@ -26,7 +26,7 @@ export async function upgradeBlocks(project: Project): Promise<readonly Block[]>
   const setsVersion = VERSION_VARIABLES.some((name) => isSetForNode(project, name));
   const blocks = setsVersion ? [] : [...textBlocks(await adviseMovingVersion(project))];
   if (!isSetForNode(project, UPGRADE)) {
-    const mention = `init leaves ${UPGRADE} off, because upgrades have not run on real k3s. It makes every apply install the declared version: ${manualLink('docs/upgrade-k3s.md#upgrade-on-merge')}`;
+    const mention = `init leaves ${UPGRADE} off, because upgrades have not run on real k3s. It makes every apply install the declared version: ${manualLink('docs/guide/upgrade-k3s.md#upgrade-on-merge')}`;
     blocks.push(...textBlocks([mention]));
   }
   return blocks.length === 0 ? [] : [{ kind: 'heading', text: 'k3s upgrades (optional)' }, ...blocks];

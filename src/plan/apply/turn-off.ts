@@ -49,7 +49,7 @@ export function keptFileNotes(facts: Facts, hosts: readonly HostFacts[]): readon
         ? `the Compose override and fleet-role.d in ${host.directory}`
         : 'the systemd drop-ins and /etc/github-runner';
     const member = isMember ? ' Its etcd member stays too, and counts towards quorum.' : '';
-    const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${manualLink('docs/adopt.md#a-host-is-dead')}.`;
+    const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${manualLink('docs/reference/adoption.md#a-host-is-dead')}.`;
     return { code: 'unreachable', message, hosts: [name] };
   });
 }

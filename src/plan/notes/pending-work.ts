@@ -34,7 +34,7 @@ function unguardedServerNote(facts: Facts, host: HostFacts): Note | null {
   const mayLackGuards = facts.isKnownUnadopted || host.mayHostHeadscale;
   if (!mayLackGuards || host.isMember || !wasServer(host) || !isGivenUp(facts, host)) return null;
   if (host.desiredRole !== 'agent') return null;
-  const message = `${host.name} ${facts.isKnownUnadopted ? 'has no' : 'may have no active'} guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${manualLink('docs/adopt.md#a-server-is-already-dead')}.`;
+  const message = `${host.name} ${facts.isKnownUnadopted ? 'has no' : 'may have no active'} guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${manualLink('docs/reference/adoption.md#a-server-is-already-dead')}.`;
   return { code: 'unreachable', message, hosts: [host.name] };
 }
 

@@ -149,7 +149,7 @@ async function verifyKeysAreDeleted(host: Host, { clients }: StepContext): Promi
 
 function describeCopiedVolumes({ host, role }: Step & { readonly action: 'carry-volumes' }): Note {
   const former = role === 'server' ? 'agent' : 'server';
-  const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${RETIRED_STORAGE} in the ${former}'s data directory until you delete them: see ${manualLink('docs/hosts.md#volumes')}.`;
+  const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${RETIRED_STORAGE} in the ${former}'s data directory until you delete them: see ${manualLink('docs/reference/hosts.md#volumes')}.`;
   return { code: 'leftover-volumes', message, hosts: [host] };
 }
 

@@ -32,5 +32,5 @@ async function compareRevisions(servers: readonly Host[], cluster: Clients['clus
 }
 
 export function adviseOnDivergence(): string {
-  return `Run ${commandFor('status')}. If the data differs, restore a snapshot of the server that you recovered from: see ${manualLink('docs/recovery.md#if-the-servers-disagree-afterwards')}.`;
+  return `Run ${commandFor('status')}. If the data differs, restore a snapshot of the server that you recovered from: see ${manualLink('docs/trouble/recovery.md#if-the-servers-disagree-afterwards')}.`;
 }

@@ -46,5 +46,5 @@ function describeNextStep({ servers, hosts }: Cluster, finalVoters: readonly str
   const missing = finalVoters === undefined ? [] : servers.filter((name) => !finalVoters.includes(name));
   if (missing.length === 0) return `Run ${commandFor('status')} for the next step.`;
   const fix = `repair or replace ${formatList(missing)}`;
-  return `Next, ${fix}. For the commands, run ${commandFor('status')} or see ${manualLink('docs/recovery.md#5-restore-fault-tolerance')}. ${adviseAgainstPlaybook(hosts[0])}`;
+  return `Next, ${fix}. For the commands, run ${commandFor('status')} or see ${manualLink('docs/trouble/recovery.md#5-restore-fault-tolerance')}. ${adviseAgainstPlaybook(hosts[0])}`;
 }

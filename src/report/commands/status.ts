@@ -101,7 +101,7 @@ function describeLastResort(cluster: ClusterStatus): readonly string[] {
   const { quorum, enabled, lastApplied, situation } = cluster;
   const isPossible = quorum && enabled && lastApplied.state === 'found' && situation !== 'in-progress';
   if (!isPossible || describeHealth(cluster) !== 'is unhealthy') return [];
-  return [`If no fix helps, see ${manualLink('docs/troubleshooting.md#keep-what-works')}.`];
+  return [`If no fix helps, see ${manualLink('docs/trouble/troubleshooting.md#keep-what-works')}.`];
 }
 
 function toItem({ code, message, commands, remedy }: StatusProblem): Item {

@@ -58,7 +58,7 @@ const KNOWN_HOSTS_LINE = String.raw`"\S+ (?:ssh|ecdsa|sk)-\S+ [\w+/=]+"`;
 /** As `quoteLogLine` writes it. */
 const LOG_LINE = `(?<=logged: )${CODE_SPAN}`;
 /** A URL or a path. A path is in single quotes if it contains a space. */
-const MANUAL_PAGE = String.raw`(?<!\S)(?:'/[^'\n]*|\S*)/docs/[\w-]+\.md\S*`;
+const MANUAL_PAGE = String.raw`(?<!\S)(?:'/[^'\n]*|\S*)/docs/[\w/-]+\.md\S*`;
 
 /** A log line, a command or a setting includes the punctuation that follows it. */
 const UNBREAKABLE = new RegExp(

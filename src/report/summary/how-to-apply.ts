@@ -91,7 +91,7 @@ function listInstallationSteps(report: RunReport, plan: ClusterPlan, added: read
     cli: 'commit and run "fleet-role apply", or merge if you use the GitHub workflow.',
   });
   return [
-    `Set up SSH access to ${formatHosts(added)}, and extend any tailnet grant: see ${manualLink('docs/nodes.md#set-up-ssh-access')}.`,
+    `Set up SSH access to ${formatHosts(added)}, and extend any tailnet grant: see ${manualLink('docs/guide/add-or-remove-nodes.md#set-up-ssh-access')}.`,
     byFrontEnd({
       action: `On this branch, run ${init}, which gives the workflow access.`,
       cli: `If you use the GitHub workflow, run ${init}, which gives it access.`,

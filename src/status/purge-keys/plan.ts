@@ -73,7 +73,7 @@ function listRemainingSecrets(name: string, keys: LeftoverKeys, status: ClusterS
   if (keys.tokenFiles.length > 0) {
     messages.push(
       `${name} keeps the server token in ${keys.tokenFiles.join(', ')}, ` +
-        `and that token can fetch the CA keys from a server. See ${manualLink('docs/security.md#the-server-token')}.`,
+        `and that token can fetch the CA keys from a server. See ${manualLink('docs/reference/security.md#the-server-token')}.`,
     );
   }
   const sharedPaths = [...keys.external];

@@ -9,7 +9,7 @@ const IN_CLUSTER = '    github_runner_cluster_mesh: headscale_in_cluster\n';
 const ON_MACS = ['on Macs', 'on Macs from GitHub'] as const;
 const [OLD, NEW] = ['v1.34.2+k3s1', 'v1.34.7+k3s1'];
 const PLAYBOOK = /exadev\.github\\?_runner\.recover\\?_in\\?_cluster\\?_mesh/;
-const COMMANDS = blocks('sh', read('docs/collection.md')).find((text) => PLAYBOOK.test(text));
+const COMMANDS = blocks('sh', read('docs/reference/collection.md')).find((text) => PLAYBOOK.test(text));
 
 /** A hook that lists the hosts on which a run stops or restarts k3s. */
 function watchInterruptions() {

@@ -16,7 +16,7 @@ type Files = Readonly<Record<string, string>>;
 
 /** A host in an example, and the role that its comment claims. */
 const COMMENTED_HOST = /^ *(\w+).* # (server|agent)$/gm;
-const page = read('docs/inventory.md');
+const page = read('docs/reference/inventory.md');
 const examplesIn = (language: string) => blocks(language, page).filter((text) => text.match(COMMENTED_HOST));
 const exampleWith = (part: string): string => examplesIn('yaml').find((text) => text.includes(part)) ?? '';
 
@@ -71,7 +71,7 @@ test.each([
   { host: 'node6', exitCode: 0, code: 'pin-differs' },
   { host: 'node5', exitCode: 1, code: 'other-groups' },
 ])('$host in a group that fleet_role_clusters omits causes $code', async ({ host, exitCode, code }) => {
-  const [variables = ''] = blocks('yaml', read('docs/variables.md'));
+  const [variables = ''] = blocks('yaml', read('docs/reference/variables.md'));
   const group = `    k3s_gpu_workers:\n      hosts:\n        ${host}:\n`;
   const edited = INVENTORY.replace(`        ${host}:\n`, '').replace('  vars:', `${group}$&`);
   const result = await plan(
@@ -123,9 +123,9 @@ async function exportHosts(): Promise<string> {
   return exported;
 }
 
-test('docs/inventory.md has the current output', { timeout: 180_000 }, async () => {
+test('docs/reference/inventory.md has the current output', { timeout: 180_000 }, async () => {
   const session = await unadopted({ ...MACS, inventory: exampleWith('github_runner_cluster_node_role') });
-  await expectSamples('docs/inventory.md', {
+  await expectSamples('docs/reference/inventory.md', {
     explain: await session.run('explain mini4'),
     export: await exportHosts(),
   });

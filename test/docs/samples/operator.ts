@@ -29,7 +29,7 @@ type Way = (typeof WAYS)[number];
 
 /** These commands contact no host, so a user of the workflow runs them in a clone too. */
 const LOCAL_COMMANDS = ['init', 'move', 'plan', 'explain'];
-const [RECOVERY_WORKFLOW = ''] = blocks('yaml', read('docs/recovery.md'));
+const [RECOVERY_WORKFLOW = ''] = blocks('yaml', read('docs/trouble/recovery.md'));
 /** The fields of the two workflows' forms whose names differ from the option's. */
 const FIELDS = { 'force-unreachable': 'force', 'allow-rollback': 'rewind' };
 
@@ -140,7 +140,7 @@ export class Operator {
     writeFileSync(this.session.pathOf(file), before.replace(text, replacement));
   }
 
-  /** Gives hosts a role as docs/inventory.md says for the layout, or deletes them from the inventory. */
+  /** Gives hosts a role as docs/reference/inventory.md says for the layout, or deletes them from the inventory. */
   declare(role: Role | 'deleted', ...names: readonly string[]): void {
     const path = this.session.pathOf('inventory.yml');
     const inventory: Document = parseDocument(readFileSync(path, 'utf8'));

@@ -3,7 +3,7 @@ import { loseDatastore, powerOff, reconnect, wipe } from '../../model/events.js'
 import { read } from '../markdown.js';
 import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
-const PAGE = 'docs/recovery.md';
+const PAGE = 'docs/trouble/recovery.md';
 const RECOVER = 'recover mini2 --force-unreachable';
 
 async function loseQuorum(operator: Operator): Promise<void> {

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { loseDatastore, powerOff, reconnect, wipe } from '../../model/events.js';
 import { minis, testPage, testSpecialCase, testTask } from './operator.js';
 
-testPage('docs/repair-server.md', async (operator) => {
+testPage('docs/trouble/repair-server.md', async (operator) => {
   await operator.adopt();
   operator.happen(loseDatastore, 'mini2');
   expect(await operator.run('status', { fails: true })).toContain('needs-rejoin');

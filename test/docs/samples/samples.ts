@@ -13,7 +13,7 @@ import { Session } from '../session.js';
 const SAMPLE = /(<!-- sample: (\S+) -->\n```text\n)[\s\S]*?^```/gm;
 
 /** The tutorial's inventories, which the other pages continue from. */
-export const [MAC_INVENTORY = '', INVENTORY = ''] = blocks('yaml', read('docs/tutorial.md'));
+export const [MAC_INVENTORY = '', INVENTORY = ''] = blocks('yaml', read('docs/guide/tutorial.md'));
 
 interface Example {
   readonly inventory?: string;

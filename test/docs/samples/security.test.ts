@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { testPage } from './operator.js';
 
-testPage('docs/security.md', async (operator) => {
+testPage('docs/reference/security.md', async (operator) => {
   await operator.adopt();
   await operator.run('move mini3 mini4');
   await operator.commitAndApply();

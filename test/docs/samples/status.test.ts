@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { powerOff, stop } from '../../model/events.js';
 import { testPage } from './operator.js';
 
-testPage('docs/status.md', async (operator) => {
+testPage('docs/reference/status.md', async (operator) => {
   await operator.adopt();
   operator.happen(stop, 'mini3');
   operator.show('stopped', await operator.run('status', { fails: true }), ['Message codes', 'HOST']);

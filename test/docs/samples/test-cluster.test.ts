@@ -16,7 +16,7 @@ const MULTIPASS = `multipass() {
 }
 `;
 
-const PAGE = 'docs/test-cluster.md';
+const PAGE = 'docs/reference/test-cluster.md';
 
 test(`${PAGE} works as written`, { timeout: 180_000 }, async () => {
   const page = read(PAGE);

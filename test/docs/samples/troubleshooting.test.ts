@@ -3,7 +3,7 @@ import { crashLoop, hangEngine, powerOff, repair } from '../../model/events.js';
 import { quiesce } from '../../model/fleet.js';
 import { testPage, testSpecialCase } from './operator.js';
 
-testPage('docs/troubleshooting.md', async (operator) => {
+testPage('docs/trouble/troubleshooting.md', async (operator) => {
   await operator.adopt();
   operator.happen(crashLoop, 'mini4', 'server');
   await operator.run('move mini3 mini4');

@@ -6,7 +6,7 @@ import { blocks, read } from '../markdown.js';
 import { commitAsPrinted, Operator, testPage } from './operator.js';
 import { runSetUp } from './set-up.js';
 
-testPage('docs/tutorial.md', async (operator) => {
+testPage('docs/guide/tutorial.md', async (operator) => {
   const commit = async (screen: string) =>
     operator.isOnGitHub ? operator.commit() : commitAsPrinted(operator.session, screen);
   if (!operator.isOnGitHub) {

@@ -28,7 +28,7 @@ import { blocks, read } from '../markdown.js';
 import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 import { INVENTORY } from './samples.js';
 
-const PAGE = 'docs/upgrade-k3s.md';
+const PAGE = 'docs/guide/upgrade-k3s.md';
 const [VERSION, NEW] = ['v1.34.2+k3s1', 'v1.34.7+k3s1'];
 const [EDIT = '', ON_MERGE = ''] = blocks('diff', read(PAGE));
 const [WORKFLOW = ''] = blocks('yaml', read(PAGE));

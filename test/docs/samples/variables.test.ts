@@ -3,7 +3,7 @@ import { CURRENT_VARIABLES, VERSION_VARIABLES } from '../../../src/fleet/variabl
 import { blocks, read } from '../markdown.js';
 import { INVENTORY, unadopted } from './samples.js';
 
-const page = read('docs/variables.md');
+const page = read('docs/reference/variables.md');
 
 test('the tables have every prefixed variable, in the form that test/contract/record.mjs reads', () => {
   const listed = [...page.matchAll(/^\| `(\w+)` \| (?:all|cluster|host) /gm)].map(([, name]) => name);

@@ -88,7 +88,7 @@ describe('advice', () => {
     ];
     for (const text of advice) {
       expect(text).not.toMatch(/--limit|site\.yml|whole cluster|until/);
-      expect(text).toContain('docs/playbooks.md');
+      expect(text).toContain('docs/reference/playbooks.md');
     }
   });
 
@@ -182,18 +182,21 @@ describe('an inline token', () => {
   });
 });
 
-describe.each(Object.values(TOOLS))('docs/playbooks.md follows the table for $title', (tool) => {
+describe.each(Object.values(TOOLS))('docs/reference/playbooks.md follows the table for $title', (tool) => {
   const plain = (text = ''): string => text.replaceAll('`', '');
   const section = plain(guideSections().get(tool.title));
 
   test('at the address that messages give', () => {
-    expect(`docs/playbooks.md#${tool.title.toLowerCase().replace('.', '').replace(' ', '-')}`).toBe(tool.guide);
+    expect(`docs/reference/playbooks.md#${tool.title.toLowerCase().replace('.', '').replace(' ', '-')}`).toBe(
+      tool.guide,
+    );
     const signs = /^## The provisioning tool$(.*)/ms.exec(read('docs/development/discovery.md'))?.[1];
     for (const variable of tool.signs) expect(signs).toContain(variable);
   });
 
   test('in its instructions', () => {
-    const inGuide = (text: string): string => text.replace(' from docs/playbooks.md', '').replace(/ Not every.*/, '');
+    const inGuide = (text: string): string =>
+      text.replace(' from docs/reference/playbooks.md', '').replace(/ Not every.*/, '');
     expect(section).toContain(`| Add an agent | ${inGuide(tool.addAgent('HOST'))}`);
     expect(section).toContain(`| Reinstall a fenced server | ${inGuide(tool.reinstallServer('HOST'))}`);
     expect(/\| Upgrade with --command \| (ansible-playbook.*?) \|/.exec(section)?.[1] ?? null).toBe(
@@ -204,7 +207,7 @@ describe.each(Object.values(TOOLS))('docs/playbooks.md follows the table for $ti
   test('and so does the procedure for a server that is down', () => {
     const detour = { url: 'https://ADDRESS:6443', address: 'ADDRESS', server: 'LIVE', hasDeclaredBootstrap: false };
     const [, options = detour.url] = /"(.*)"/.exec(tool.addAgentThrough('NEW', detour)) ?? [];
-    expect(read('docs/repair-server.md')).toContain(`\`${options}\``);
+    expect(read('docs/trouble/repair-server.md')).toContain(`\`${options}\``);
   });
 
   test('in its recipe for one node at a time', () => {

@@ -13,7 +13,7 @@ test.each([
   expect(parseActionReference(text)).toBe(expected);
 });
 
-test.each(['README.md', 'docs/cli.md'])('%s installs from a git URL that npm 12 and init accept', (page) => {
+test.each(['README.md', 'docs/reference/cli.md'])('%s installs from a git URL that npm 12 and init accept', (page) => {
   const commands = read(page).match(/^npm install .*git\+.*/gm);
   expect(commands).toEqual([expect.stringContaining(' --allow-git=all ')]);
   expect(parseActionReference(commands[0].split(' ').at(-1))).toBe('OWNER/fleet-role@SHA');

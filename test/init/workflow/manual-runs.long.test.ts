@@ -45,7 +45,7 @@ test('the form fits the limit of 10 fields that older versions of GitHub Enterpr
 test('each field shows the name that messages use, and the manual lists every field and mode', () => {
   for (const [name, { description }] of Object.entries(FIELDS)) expect(description.split(/[: ]/)[0]).toBe(name);
   expect(FIELDS.force?.description).toContain('force-unreachable');
-  const page = read('docs/github.md');
+  const page = read('docs/guide/github.md');
   for (const name of Object.keys(FIELDS)) expect(page).toContain(`\n| \`${name}\` |`);
   for (const mode of MODES) expect(/^\| `mode` \|.*/m.exec(page)?.[0]).toContain(`\`${mode}\``);
 });

@@ -82,7 +82,7 @@ test.each(WITH_HOSTS)('the %s workflow follows the security advice', (network) =
     expect(other).toMatch(/@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
     expect(page('examples/tailscale/README.md')).toContain(other);
   }
-  const section = page('docs/github.md')
+  const section = page('docs/guide/github.md')
     .split('\n## ')
     .find((each) => each.startsWith('Protect the SSH key'));
   for (const secret of text.match(/(?<=secrets\.)\w+/g)) expect(section).toContain(secret);

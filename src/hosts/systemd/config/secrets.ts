@@ -1,4 +1,4 @@
-// Keeps the secrets that fleet-role writes from the other users of a host. See docs/security.md.
+// Keeps the secrets that fleet-role writes from the other users of a host. See docs/reference/security.md.
 //
 // A file with a secret loses its group and other permissions. That is not enough for a unit, because `systemctl show`
 // prints its command line and `Environment=` lines to every user. In a unit that fleet-role derives, `--token X`

@@ -4,7 +4,7 @@ import { quiesce, withMachine } from '../../model/fleet.js';
 import { blocks } from '../markdown.js';
 import { type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
-testPage('docs/operations.md', async (operator, page) => {
+testPage('docs/guide/change-roles.md', async (operator, page) => {
   await operator.adopt();
   if (operator.isOnMacs) operator.session.edit(blocks('diff', page)[0]);
   else operator.declare('server', 'mini4', 'mini5');

@@ -9,7 +9,7 @@ import { withMachine } from '../../model/fleet.js';
 import { blocks, read } from '../markdown.js';
 import { minis, type Operator, testPage, testTask } from './operator.js';
 
-const PAGE = 'docs/maintenance.md';
+const PAGE = 'docs/guide/reboot-or-restart.md';
 
 testPage(PAGE, async (operator) => {
   await operator.adopt();

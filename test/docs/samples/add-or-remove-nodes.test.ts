@@ -3,7 +3,7 @@ import { hostKeyFailure, loginFailure } from '../../../src/hosts/ssh/failures.js
 import { powerOff } from '../../model/events.js';
 import { minis, testPage, testSpecialCase, testTask } from './operator.js';
 
-testPage('docs/nodes.md', async (operator, page) => {
+testPage('docs/guide/add-or-remove-nodes.md', async (operator, page) => {
   await operator.adopt();
   operator.addMachine('mini6');
   const [, addition = ''] = /^ {3}```diff\n(.*?)^ {3}```/ms.exec(page) ?? [];

@@ -4,7 +4,7 @@ import { minis, testPage, testSpecialCase, testTask } from './operator.js';
 
 // The tutorial's test covers an ordinary adoption.
 
-testPage('docs/adopt.md', async (operator) => {
+testPage('docs/reference/adoption.md', async (operator) => {
   await operator.adopt();
   const starts = () => Object.values(operator.session.state.machines).map(({ k3s }) => k3s?.starts);
   const before = starts();

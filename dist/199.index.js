@@ -1840,7 +1840,7 @@ function stepsAfterFiles({ options, settings }, workflow, commit) {
     const needed = known.filter((name) => reads(text, name));
     if (needed.length > 0) {
         const finish = [
-            `The workflow needs ${(0,lists/* formatList */.ki)(needed, needed.length)}. To store what is missing and open the pull request, follow ${(0,manual/* manualLink */.RV)('docs/guide/github.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
+            `The workflow needs ${(0,lists/* formatList */.ki)(needed, needed.length)}. To store what is missing and open the pull request, follow ${(0,manual/* manualLink */.RV)('docs/reference/workflow.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
             (0,option_names/* withGivenOptions */.Gw)('fleet-role init'),
         ];
         return [...steps, ...switchSteps(project), finish, ...laterRolloutSteps(workflow, options)];

@@ -255,7 +255,7 @@ function hintFor(word) {
         ],
         [/^replace$/, 'To replace a server with an agent, run "fleet-role move OLD NEW". Add --lost if OLD is dead.'],
         [/^reboot$/, 'Run "fleet-role drain HOST", reboot the machine, and run "fleet-role uncordon HOST".'],
-        [/^restore$/, `To restore lost quorum or an etcd snapshot, see ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md')}.`],
+        [/^restore$/, `To restore lost quorum or an etcd snapshot, see ${(0,manual/* manualLink */.RV)('docs/trouble/backups.md')}.`],
         [/^(?:rollback|revert|undo)$/, 'To undo a role change, revert its commit with git, and run "fleet-role apply".'],
     ];
     return hints.find(([guess]) => guess.test(word))?.[1] ?? null;
@@ -946,7 +946,7 @@ function hasEnabledCluster({ clusters }) {
 
 
 const GUIDE = 'docs/reference/playbooks.md';
-const ONE_AT_A_TIME = `${GUIDE}#one-node-at-a-time`;
+const ONE_AT_A_TIME = 'docs/guide/run-your-playbook.md#one-node-at-a-time';
 const UPGRADE_PLAYBOOK = 'upgrade-node.yml';
 const limited = (playbook) => `ansible-playbook ${playbook} -i INVENTORY --limit "$FLEET_ROLE_HOST"`;
 const runSite = (hosts) => `Run k3s-ansible's site.yml with --limit ${hosts}.`;

@@ -12225,7 +12225,7 @@ function staleWatchNotes(start, steps) {
     if (!isCompleted)
         return [];
     const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
-        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md#restart-the-pods')}.`
+        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/reference/single-server.md#restart-the-pods')}.`
         : '';
     const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
     const hasFewServers = start.state.desired.cluster.servers.length < 3;
@@ -16386,7 +16386,7 @@ function adviseCatchingUp({ place }, id) {
 
 
 
-const MIGRATION_GUIDE = 'docs/trouble/recovery.md#if-the-migration-to-etcd-fails';
+const MIGRATION_GUIDE = 'docs/reference/single-server.md#if-the-migration-to-etcd-fails';
 const unfinishedMigration = (facts) => listMigratingServers(facts).map((host) => {
     const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
     const actions = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .returnToSqlite */ .qn)(host);
@@ -16673,7 +16673,7 @@ function describeFix(facts, hosts) {
     if (isDowngrade && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsHaltedRelease */ .CJ)(facts, hosts))
         return `That release has failed or was abandoned. To go back, ${(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     if (isDowngrade)
-        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/guide/upgrade-k3s.md#go-back')}.`;
+        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/trouble/upgrade-problems.md#go-back')}.`;
     const tooOld = hosts.find((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(host.nodeVersion, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
@@ -21251,7 +21251,7 @@ function upgradePathWarnings({ before, after, kept }, pairs, change) {
     const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
     const agents = datastore === null || (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .mayGoBackInPlace */ .rc)(from, to, datastore === 'etcd')
         ? ''
-        : ` If it has failed only on agents, take only those back: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/upgrade-k3s.md#take-the-agents-back')}.`;
+        : ` If it has failed only on agents, take only those back: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/trouble/upgrade-problems.md#take-the-agents-back')}.`;
     const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngrade */ .gV)(from, to, datastore)}${agents}`;
     return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
@@ -25606,7 +25606,7 @@ function problemAtVariable(host, code, short, message, hosts = [host.name]) {
 /* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50278);
 
 
-const KNOWN_ISSUES_GUIDE = 'docs/guide/upgrade-k3s.md#known-issues';
+const KNOWN_ISSUES_GUIDE = 'docs/trouble/upgrade-problems.md#known-issues';
 const KNOWN_ISSUES = {
     'vpn-auth': {
         effect: 'gives the kubelet a wrong address or certificate if vpn-auth is used without the tailnet address as node-ip, so "kubectl logs" and metrics fail (k3s issue 13659)',
@@ -25696,10 +25696,10 @@ function issuesIn(version, exposures) {
 
 
 const BACKUPS = {
-    etcd: { name: 'snapshot', guide: 'docs/guide/upgrade-k3s.md#go-back-by-snapshot' },
-    sqlite: { name: 'SQLite backup', guide: 'docs/trouble/recovery.md#restore-a-sqlite-backup' },
+    etcd: { name: 'snapshot', guide: 'docs/trouble/upgrade-problems.md#go-back-by-snapshot' },
+    sqlite: { name: 'SQLite backup', guide: 'docs/reference/single-server.md#restore-a-sqlite-backup' },
 };
-const PUT_BACK_GUIDE = 'docs/guide/upgrade-k3s.md#put-the-old-release-back-on-a-host';
+const PUT_BACK_GUIDE = 'docs/trouble/upgrade-problems.md#put-the-old-release-back-on-a-host';
 const ETCD_BOUNDARIES = [
     {
         since: 'v1.33.11-rc1',
@@ -34146,7 +34146,7 @@ function totalLossRefusals({ desired: { base, cluster } }) {
     const hosts = base.servers;
     if (hosts.length === 0 || !hosts.every((name) => (0,lost_hosts/* addsLostHost */.XD)(base, cluster, name)))
         return [];
-    const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md#restore-a-snapshot')}. If the previous commit was never applied, revert it first, in a separate commit.`;
+    const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see ${(0,manual/* manualLink */.RV)('docs/trouble/backups.md#restore-after-lost-quorum')}. If the previous commit was never applied, revert it first, in a separate commit.`;
     return [{ code: 'no-majority', message, hosts }];
 }
 function serverRenameRefusals(state) {
@@ -35854,16 +35854,14 @@ function assumedJoinNotes(facts, steps) {
 /* harmony export */   G: () => (/* binding */ isProvisioningNote),
 /* harmony export */   T: () => (/* binding */ provisioningNotes)
 /* harmony export */ });
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54248);
 /* harmony import */ var _fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23652);
-/* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35855);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80314);
-/* harmony import */ var _role_change_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(31128);
-/* harmony import */ var _role_change_server_position_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14470);
-/* harmony import */ var _role_change_taints_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97106);
-
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _role_change_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(31128);
+/* harmony import */ var _role_change_server_position_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14470);
+/* harmony import */ var _role_change_taints_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(97106);
 
 
 
@@ -35876,20 +35874,20 @@ function isProvisioningNote({ code }) {
     return code === 'role-flags' || code === 'playbook-restarts';
 }
 function provisioningNotes(facts) {
-    if (facts.state.desired.cluster.isEnabled !== true || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .isNodeOperation */ .os)(facts.state.intent))
+    if (facts.state.desired.cluster.isEnabled !== true || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(facts.state.intent))
         return [];
     const notes = [];
-    for (const host of facts.hosts.filter(_role_change_taints_js__WEBPACK_IMPORTED_MODULE_6__/* .isMovedByEdit */ .PB)) {
+    for (const host of facts.hosts.filter(_role_change_taints_js__WEBPACK_IMPORTED_MODULE_5__/* .isMovedByEdit */ .PB)) {
         for (const message of [...describeDeclaredFlags(facts, host), ...describeUndeclaredFlags(facts, host)]) {
             notes.push({ code: 'role-flags', message, hosts: [host.name] });
         }
     }
     const hasFlagNote = new Set(notes.flatMap(({ hosts }) => hosts));
     const willRestart = (host) => host.host.tool === 'pyratlabs' && (hasFlagNote.has(host.name) || mayDifferFromPyratLabs(facts, host));
-    const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(facts.hosts.filter(willRestart));
+    const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(facts.hosts.filter(willRestart));
     if (hosts.length === 0)
         return notes;
-    const message = `fleet-role cannot write exactly what the PyratLabs role would on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listNames */ .Zv)(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .ONE_AT_A_TIME */ .n)} before that run.`;
+    const message = `fleet-role cannot write exactly what the PyratLabs role would on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listNames */ .Zv)(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/reference/playbooks.md#change-a-setting-with-pyratlabs')} before that run.`;
     return [...notes, { code: 'playbook-restarts', message, hosts }];
 }
 function nameFlags(flags) {
@@ -35898,20 +35896,20 @@ function nameFlags(flags) {
             return each.flag;
         return `${each.flag === _fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .ANY_FLAG */ .A9 ? 'the flags' : each.flag} in ${each.variable}`;
     };
-    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listNames */ .Zv)([...new Set(flags.map(nameOf))]);
+    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listNames */ .Zv)([...new Set(flags.map(nameOf))]);
 }
 function describeDeclaredFlags({ state }, { host }) {
     const { name, role } = host;
-    const { kept, withheld, unknown } = (0,_role_change_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .roleFlags */ .m)(state.desired, name, role);
+    const { kept, withheld, unknown } = (0,_role_change_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .roleFlags */ .m)(state.desired, name, role);
     const messages = [];
     if (kept.length > 0) {
-        messages.push(`${name} keeps its own ${nameFlags(kept)}, which the playbook would not give it as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .withArticle */ .vJ)(role)}. Declare the same for its new role, or remove the setting in this edit.`);
+        messages.push(`${name} keeps its own ${nameFlags(kept)}, which the playbook would not give it as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(role)}. Declare the same for its new role, or remove the setting in this edit.`);
     }
     if (withheld.length > 0) {
         messages.push(`${name} does not get ${nameFlags(withheld)}, which would change its identity or give it another host's address. Give ${name} the same value in both roles before the next playbook run.`);
     }
     if (unknown.length > 0) {
-        messages.push(`fleet-role cannot evaluate ${nameFlags(unknown)}, so ${name} keeps its current values as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .withArticle */ .vJ)(role)}. Use plain values, or check its flags and its Node after the apply.`);
+        messages.push(`fleet-role cannot evaluate ${nameFlags(unknown)}, so ${name} keeps its current values as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(role)}. Use plain values, or check its flags and its Node after the apply.`);
     }
     return messages;
 }
@@ -35949,7 +35947,7 @@ function mayDifferFromPyratLabs(facts, host) {
     return joinsOtherAddress(facts, host) || mayCopyOtherSettings(facts, host) || cannotRewritePosition(facts, host);
 }
 function mayCopyOtherSettings({ state }, host) {
-    if (!(0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_6__/* .isMovedByEdit */ .PB)(host))
+    if (!(0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_5__/* .isMovedByEdit */ .PB)(host))
         return false;
     const { role } = host.host;
     const own = copiedSettings(host.host, role);
@@ -35958,9 +35956,9 @@ function mayCopyOtherSettings({ state }, host) {
 }
 function cannotRewritePosition(facts, host) {
     const { desired, observed } = facts.state;
-    if (host.desiredRole !== 'server' || !(0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_5__/* .changesPositions */ .WH)(desired))
+    if (host.desiredRole !== 'server' || !(0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_4__/* .changesPositions */ .WH)(desired))
         return false;
-    if ((0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_5__/* .computeServerPosition */ .Of)(facts, host) === undefined)
+    if ((0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_4__/* .computeServerPosition */ .Of)(facts, host) === undefined)
         return true;
     const sources = host.isUp('server') ? [host] : facts.hosts;
     const hasCustomFiles = (each) => each.isUp('server') && each.current?.serverForm === undefined;
@@ -38534,7 +38532,7 @@ const checkUsableServer = (facts, survivor, { snapshot }) => {
     }
     const hasLostSqlite = (0,_diagnosis_outage_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_3__/* .findRecordedSqliteServer */ .l8)(facts) === survivor && !survivor.hasEtcdDatastore;
     if (survivor.isOnSqlite || (hasLostSqlite && snapshot === null)) {
-        const fix = `Restore a backup as ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)('docs/trouble/recovery.md#restore-a-sqlite-backup')} describes.`;
+        const fix = `Restore a backup as ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)('docs/reference/single-server.md#restore-a-sqlite-backup')} describes.`;
         return unusable(`${name} uses SQLite, which has no quorum.`, fix);
     }
     if (snapshot === null) {
@@ -39167,7 +39165,7 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 
 
 
-const GO_BACK = 'docs/guide/upgrade-k3s.md#go-back';
+const GO_BACK = 'docs/trouble/upgrade-problems.md#go-back';
 function declareAgain({ host }, version) {
     return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again`;
 }
@@ -44781,7 +44779,7 @@ function findRestartProblem(scope, role, token, accepted, starts) {
     if (!accepted.some((each) => acceptsCa(token, each))) {
         if (scope.restartedServers.length > 0)
             return { problem: 'is tied to a CA that the restarted servers do not use', isFatal: true };
-        const addendum = `After "rotate-ca", follow ${(0,manual/* manualLink */.RV)('docs/guide/reboot-or-restart.md#renew-certificates')} instead.`;
+        const addendum = `After "rotate-ca", follow ${(0,manual/* manualLink */.RV)('docs/reference/security.md#rotate-the-cas')} instead.`;
         return { problem: 'is tied to a CA that no server uses now', isFatal: true, addendum };
     }
     if (!hasPassword(accepted, token)) {
@@ -44888,11 +44886,11 @@ function describeFix({ facts }, { host }, { kind }) {
     switch (kind) {
         case 'layout':
             if (facts.state.intent.maintenance?.followsApply)
-                return `Upgrade with your own command: see ${(0,manual/* manualLink */.RV)('docs/guide/upgrade-k3s.md#upgrade-with-your-own-command')}.`;
+                return `Upgrade with your own command: see ${(0,manual/* manualLink */.RV)('docs/trouble/upgrade-problems.md#upgrade-with-your-own-command')}.`;
             return (0,tools_advice/* upgradeOneHost */.dx)(host);
         case 'read-only':
             return ('Make the directory writable, then run this again. If k3s belongs to the operating system image, see ' +
-                `${(0,manual/* manualLink */.RV)('docs/guide/reboot-or-restart.md#the-command')}.`);
+                `${(0,manual/* manualLink */.RV)('docs/reference/playbooks.md#the-command')}.`);
         case 'download':
             return 'Run this again. If a mirror fails in the same way, copy the release to it again.';
         case 'release':
@@ -49113,7 +49111,7 @@ function describeWayBack(plan) {
     if (plan.purpose.some((goal) => (0,outline_goals/* changesRoles */.pZ)(goal) && goal.kind !== 'rejoin'))
         return 'To give the change up, revert its commit.';
     if ((0,outline_goals/* hasGoal */.st)(plan, 'upgrade'))
-        return `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/guide/upgrade-k3s.md#go-back')}.`;
+        return `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/trouble/upgrade-problems.md#go-back')}.`;
     const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
     return abandon && (0,outline_goals/* hasGoal */.st)(plan, 'restart') ? `To give the restart up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}.` : null;
 }

@@ -729,7 +729,7 @@ function checkCommandInputs(settings) {
     const isRestart = command?.inputs.includes('command') === true && !command.upgrades;
     const mayLeaveUnchanged = isRestart && (settings.command !== null || settings.abandon);
     if (settings.allowUnchanged && !mayLeaveUnchanged) {
-        throw new errors/* UserError */.yo(`Only a restart with the ${(0,option_names/* optionNamed */.b7)('command')} can leave a node unchanged. Remove the ${(0,option_names/* optionNamed */.b7)('allow-unchanged')}, or see ${(0,manual/* manualLink */.RV)('docs/reference/playbooks.md#one-node-at-a-time')}.`);
+        throw new errors/* UserError */.yo(`Only a restart with the ${(0,option_names/* optionNamed */.b7)('command')} can leave a node unchanged. Remove the ${(0,option_names/* optionNamed */.b7)('allow-unchanged')}, or see ${(0,manual/* manualLink */.RV)('docs/guide/run-your-playbook.md#one-node-at-a-time')}.`);
     }
 }
 function hostSource() {

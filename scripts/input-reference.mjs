@@ -7,12 +7,39 @@ const { inputs, outputs } = parse(read('action.yml'));
 const table = (...rows) => rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 const code = (text) => (text === '' ? '' : `\`${text}\``);
 
-const tables = {
-  inputs: table(
+const GROUPS = {
+  'The five that a workflow needs': 'ssh-private-key ssh-known-hosts inventory mode host',
+  Connecting: 'ssh-user become-password vault-password parallelism',
+  'Previews and checks': 'dry-run observe measure ignore-preflight require-reviewed-plan',
+  Reports: 'check-run check-name comment drift-issue',
+  'Drains and timeouts': 'drain drain-timeout runner-selector step-timeout lock-timeout',
+  'Restarts and upgrades': 'rollout command allow-unchanged k3s-mirror abandon',
+  'Lost hosts and recovery': 'force-unreachable snapshot confirm allow-rollback',
+  'Reading the inventory': 'playbook-dir cluster-groups server-groups agent-groups',
+  'Repository and commits': 'repository branch ref base-ref token',
+  Deprecated: 'layout server-group agent-group install-guards',
+};
+
+const grouped = Object.values(GROUPS).flatMap((names) => names.split(' '));
+const unmatched = new Set(grouped).symmetricDifference(new Set(Object.keys(inputs)));
+if (unmatched.size > 0) {
+  console.error(
+    `GROUPS in scripts/input-reference.mjs must list the inputs of action.yml. Check ${[...unmatched].join(', ')}.`,
+  );
+  process.exit(1);
+}
+
+const inputTable = (names) =>
+  table(
     ['Input', 'Default', 'Description'],
     ['---', '---', '---'],
-    ...Object.entries(inputs).map(([name, input]) => [code(name), code(input.default), input.description]),
-  ),
+    ...names.split(' ').map((name) => [code(name), code(inputs[name].default), inputs[name].description]),
+  );
+
+const tables = {
+  inputs: Object.entries(GROUPS)
+    .map(([heading, names]) => `### ${heading}\n\n${inputTable(names)}`)
+    .join('\n\n'),
   outputs: table(
     ['Output', 'Description'],
     ['---', '---'],

@@ -31,7 +31,7 @@ export function hintFor(word: string): string | null {
     ],
     [/^replace$/, 'To replace a server with an agent, run "fleet-role move OLD NEW". Add --lost if OLD is dead.'],
     [/^reboot$/, 'Run "fleet-role drain HOST", reboot the machine, and run "fleet-role uncordon HOST".'],
-    [/^restore$/, `To restore lost quorum or an etcd snapshot, see ${manualLink('docs/trouble/recovery.md')}.`],
+    [/^restore$/, `To restore lost quorum or an etcd snapshot, see ${manualLink('docs/trouble/backups.md')}.`],
     [/^(?:rollback|revert|undo)$/, 'To undo a role change, revert its commit with git, and run "fleet-role apply".'],
   ];
   return hints.find(([guess]) => guess.test(word))?.[1] ?? null;

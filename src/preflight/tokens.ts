@@ -154,7 +154,7 @@ function findRestartProblem(
   if (!accepted.some((each) => acceptsCa(token, each))) {
     if (scope.restartedServers.length > 0)
       return { problem: 'is tied to a CA that the restarted servers do not use', isFatal: true };
-    const addendum = `After "rotate-ca", follow ${manualLink('docs/guide/reboot-or-restart.md#renew-certificates')} instead.`;
+    const addendum = `After "rotate-ca", follow ${manualLink('docs/reference/security.md#rotate-the-cas')} instead.`;
     return { problem: 'is tied to a CA that no server uses now', isFatal: true, addendum };
   }
 

@@ -201,7 +201,7 @@ function checkCommandInputs(settings: Settings): void {
   const mayLeaveUnchanged = isRestart && (settings.command !== null || settings.abandon);
   if (settings.allowUnchanged && !mayLeaveUnchanged) {
     throw new UserError(
-      `Only a restart with the ${optionNamed('command')} can leave a node unchanged. Remove the ${optionNamed('allow-unchanged')}, or see ${manualLink('docs/reference/playbooks.md#one-node-at-a-time')}.`,
+      `Only a restart with the ${optionNamed('command')} can leave a node unchanged. Remove the ${optionNamed('allow-unchanged')}, or see ${manualLink('docs/guide/run-your-playbook.md#one-node-at-a-time')}.`,
     );
   }
 }

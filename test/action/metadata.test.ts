@@ -46,12 +46,9 @@ describe('action.yml', () => {
     for (const phase of ['main', 'post']) expect(existsSync(`${root}${action.runs[phase]}`), phase).toBe(true);
   });
 
-  test.each(MODES)('lists the mode %s, as do the command reference and the plan schema', (mode) => {
+  test.each(MODES)('lists the mode %s, as does the plan schema', (mode) => {
     const { properties } = JSON.parse(readFileSync(`${root}docs/plan.schema.json`, 'utf8'));
     expect(action.inputs.mode?.description).toMatch(new RegExp(`\\b${mode}\\b`));
-    expect(readFileSync(`${root}docs/guide/how-it-works.md`, 'utf8')).toMatch(
-      new RegExp(`^\\| [^|]*\\| [^|]*\`${mode}\\b`, 'm'),
-    );
     // A status has its own schema.
     expect(properties.mode.enum.includes(mode)).toBe(COMMANDS[mode].report !== 'status');
   });

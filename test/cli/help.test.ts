@@ -48,7 +48,7 @@ test.each([
   ['remove node5 --dry-run', 'Delete the host from the inventory'],
   ['replace node2 node4', '--lost'],
   ['reboot node4', 'fleet-role drain HOST'],
-  ['restore', 'docs/trouble/recovery.md'],
+  ['restore', 'docs/trouble/backups.md'],
   ['rollback', 'revert its commit'],
 ])('the guess "%s" is an error that says what to do', (line, hint) => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);

@@ -28,7 +28,7 @@ test('the links that this version prints work', () => {
     .join('\n')
     .replace(/^\s*(?:\/\/|\/?\*|#).*/gm, '');
   const links = [...source.matchAll(/\bdocs\/[\w./-]+\.(?:md|json)(?:#[\w-]+)?/g)].map(([link]) => link);
-  expect(links).toContain('docs/guide/upgrade-k3s.md#go-back');
+  expect(links).toContain('docs/trouble/upgrade-problems.md#go-back');
   expect([...links, ...Object.values(TOOLS).map(({ guide }) => guide)].filter(isBroken)).toEqual([]);
 });
 

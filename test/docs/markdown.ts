@@ -1,14 +1,28 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { marked } from 'marked';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 export const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
-/** The contents of a page's code blocks in one language. */
+/** The contents of a page's code blocks in one language, including those in lists. */
 export function blocks(language: string, page: string): readonly string[] {
-  return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, text = '']) => text);
+  const found: string[] = [];
+  void marked.walkTokens(marked.lexer(page), (token) => {
+    if (token.type === 'code' && token.lang === language) found.push(`${token.text}\n`);
+  });
+  return found;
+}
+
+/** The text under a heading of the second level, up to the next one. */
+export function sectionOf(path: string, heading: string): string {
+  const section = read(path)
+    .split(/^## /m)
+    .find((each) => each.startsWith(`${heading}\n`));
+  if (section === undefined) throw new Error(`${path} has no section "${heading}".`);
+  return section;
 }
 
 /** Applies a documented diff, which has no header. */
@@ -21,7 +35,7 @@ export function applyDiff(inventory: string, diff: string): string {
 
 /** The fragments that lead somewhere on GitHub's rendering of a page. */
 export function anchorsOf(path: string): readonly string[] {
-  const text = read(path).replace(/^```[\s\S]*?^```/gm, '');
+  const text = read(path).replace(/^ *```[\s\S]*?^ *```/gm, '');
   const headings = [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
     heading
       .toLowerCase()

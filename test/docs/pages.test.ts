@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { marked } from 'marked';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { CHECK_CODES } from '../../src/preflight/check.js';
@@ -9,7 +10,7 @@ import { tryCommand } from '../helpers/command.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { workflowProblems } from '../helpers/workflow-schema.js';
 import { Workstation } from '../helpers/workstation.js';
-import { anchorsOf, blocks, read, root } from './markdown.js';
+import { anchorsOf, blocks, read, root, sectionOf } from './markdown.js';
 
 // Checks the documentation against the code.
 
@@ -55,11 +56,7 @@ test.each(
 });
 
 test('docs/reference/checks.md lists every check, in order', () => {
-  const codesUnder = (heading: string) =>
-    read('docs/reference/checks.md')
-      .split(/^## /m)
-      .find((section) => section.startsWith(heading))
-      ?.match(/(?<=^\| `)[a-z-]+/gm);
+  const codesUnder = (heading: string) => sectionOf('docs/reference/checks.md', heading).match(/(?<=^\| `)[a-z-]+/gm);
   expect(codesUnder('Preflight checks')).toEqual(CHECK_CODES);
   expect(codesUnder('Checks around a restart')).toEqual(expect.arrayContaining([...RESTART_CHECKS]));
 });
@@ -88,6 +85,32 @@ test('docs/README.md lists every page', () => {
   expect(others.filter((page) => !read('docs/README.md').includes(`(${relative('docs', page)})`))).toEqual([]);
 });
 
+test.each([
+  'guide/add-or-remove-nodes',
+  'guide/change-roles',
+  'guide/github',
+  'guide/reboot-or-restart',
+  'guide/run-your-playbook',
+  'guide/update-or-turn-off',
+  'guide/upgrade-k3s',
+  'trouble/backups',
+  'trouble/repair-server',
+  'trouble/troubleshooting',
+  'trouble/upgrade-problems',
+])('the first section of %s has numbered steps with a code block and without a link', (page) => {
+  const [, first] = read(`docs/${page}.md`).split(/^##+ /m);
+  const steps = marked.lexer(first).find((token) => token.type === 'list' && token.ordered)?.raw;
+  expect(steps).toContain('```');
+  expect(steps).not.toContain('](');
+});
+
+test("the README's figures are those of the page on performance", () => {
+  const page = read('docs/development/performance.md');
+  const cases = ['Move a server, 30 hosts', 'Move a server, 1,000 hosts', '`ansible-inventory --list`, 1,000 hosts'];
+  const wallTimes = cases.map((name) => page.split(`\n| ${name} | `)[1].split(' | ')[0]);
+  expect(sectionOf('README.md', 'Performance').match(/[\d.]+ s\b/g)).toEqual(wallTimes);
+});
+
 test('no two pages have the same name', () => {
   const names = pages.filter((page) => page.startsWith('docs/')).map((page) => basename(page));
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
@@ -97,7 +120,7 @@ test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () =
   const user = await Workstation.create();
   onTestFinished(() => user.close());
   await user.commit({ 'inventory.yml': 'github_runner_cluster:\n  hosts: { mini1: , mini2: , mini3: , mini4: }\n' });
-  const [init, move] = readme.match(/(?<=^fleet-role )init$|(?<=`fleet-role )move [^`]*/gm);
+  const [move, init] = readme.match(/(?<=^fleet-role )(?:init|move).*/gm);
   for (const [words, expected] of [
     [move, 'Promote mini4'],
     [init, 'Wrote'],

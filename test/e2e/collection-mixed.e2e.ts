@@ -187,7 +187,7 @@ if (isFullSuite) {
     const applied = await dispatch({ mode: 'apply', rollout: 'none' });
     expect
       .soft(unwrapped(applied.log))
-      .toMatch(/unless you follow \S*docs\/reference\/playbooks.md#one-node-at-a-time/);
+      .toMatch(/unless you follow \S*docs\/guide\/run-your-playbook.md#one-node-at-a-time/);
     await fleet.machine('mini-4').run("echo '# outdated' >>/etc/rancher/k3s/server.yaml");
     const program = await user.write('../playbook/ansible-playbook', await collectionProgram(fleet), 0o700);
     const path = `PATH=${dirname(program)}:${dirname(process.execPath)}:${process.env.PATH}`;

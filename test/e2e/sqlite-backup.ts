@@ -1,21 +1,19 @@
-import { readFileSync } from 'node:fs';
 import { quote } from 'shlex';
 import { expect, inject } from 'vitest';
+import { blocks, sectionOf } from '../docs/markdown.js';
 import { nodeStates } from './api-writer.js';
 import { REVIEWED } from './merges.js';
 import { describeRun, expectResult } from './scenario.js';
 import { dispatch, expectHealthy, type UpgradingFleet } from './version-merges.js';
 
-// The upgrade of an only server on SQLite, and the way back by the commands of docs/trouble/recovery.md.
+// The upgrade of an only server on SQLite, and the way back by the commands of docs/reference/single-server.md.
 
 type Subject = Omit<UpgradingFleet, 'countStarts'>;
 
 /** The manual's commands that put this backup in place, and those that then start the old release. */
 export function readRestoreCommands(runtime: 'compose' | 'systemd', backup: string) {
-  const sections = readFileSync(new URL('../../docs/trouble/recovery.md', import.meta.url), 'utf8').split(/^## /m);
-  const section = sections.find((each) => each.startsWith('Restore a SQLite backup')) ?? '';
-  const [variables, ...blocks] = [...section.matchAll(/^```sh\n(.*?)^```/gms)].map(([, code]) => code);
-  const [restore, start] = blocks.filter((code) => code.startsWith(runtime === 'compose' ? 'docker' : 'sudo'));
+  const [variables, ...others] = blocks('sh', sectionOf('docs/reference/single-server.md', 'Restore a SQLite backup'));
+  const [restore, start] = others.filter((code) => code.startsWith(runtime === 'compose' ? 'docker' : 'sudo'));
   return { restore: variables.replace('BACKUP', backup) + restore, start };
 }
 

@@ -2,24 +2,23 @@ import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { Vault } from 'ansible-vault';
 import { split } from 'shlex';
+import { blocks, sectionOf } from '../docs/markdown.js';
 
-/** The sections of docs/reference/playbooks.md by heading. */
-export function guideSections(): ReadonlyMap<string, string> {
-  const sections = readFileSync(new URL('../../docs/reference/playbooks.md', import.meta.url), 'utf8').split(/^## /m);
-  return new Map(sections.map((text) => [text.slice(0, text.indexOf('\n')), text]));
+/** The section of the manual's page on playbooks that has this title. */
+export function guideSection(title: string): string {
+  return sectionOf('docs/reference/playbooks.md', title);
 }
 
 /** A playbook of examples/playbooks, by the link in a tool's section of the guide. */
 export function guidePlaybook(title: string, name: string): string {
-  const [, path] =
-    new RegExp(`\\(\\.\\./\\.\\./(examples/\\S+/${name})\\)`).exec(guideSections().get(title) ?? '') ?? [];
+  const [, path] = new RegExp(`\\(\\.\\./\\.\\./(examples/\\S+/${name})\\)`).exec(guideSection(title)) ?? [];
   if (path === undefined) throw new Error(`the guide has no ${name} for ${title}`);
   return readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 }
 
 /** The arguments of the guide's `fleet-role` command that runs this playbook one node at a time. */
 export function guideRecipe(playbook: string, inventory: string): readonly string[] {
-  const lines = (guideSections().get('One node at a time') ?? '').split('\n');
+  const lines = blocks('sh', sectionOf('docs/guide/run-your-playbook.md', 'One node at a time'));
   const line = lines.find((each) => each.startsWith('fleet-role ') && each.includes(` ${playbook} `));
   if (line === undefined) throw new Error(`the guide has no recipe for ${playbook}`);
   return split(line.replace('INVENTORY', inventory)).slice(1);

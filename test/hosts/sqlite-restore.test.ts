@@ -16,7 +16,7 @@ database.exec('begin;' + 'insert into kine values(randomblob(65536));'.repeat(ro
 if (end === 'killed') process.kill(process.pid, 'SIGKILL');
 database.close();`;
 
-const RESTORE = blocks('sh', read('docs/trouble/recovery.md')).find((code) => code.includes('backup=BACKUP'));
+const RESTORE = blocks('sh', read('docs/reference/single-server.md')).find((code) => code.includes('backup=BACKUP'));
 
 async function createServer() {
   const dir = await temporaryFolder('sqlite-restore');

@@ -6,7 +6,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { returnToSqlite, stopServer } from '../advice/host-commands.js';
 import { type ClusterDetector, finding } from '../finding.js';
 
-export const MIGRATION_GUIDE = 'docs/trouble/recovery.md#if-the-migration-to-etcd-fails';
+export const MIGRATION_GUIDE = 'docs/reference/single-server.md#if-the-migration-to-etcd-fails';
 
 export const unfinishedMigration: ClusterDetector = (facts) =>
   listMigratingServers(facts).map((host) => {

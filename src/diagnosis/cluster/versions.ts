@@ -46,7 +46,7 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
   if (isDowngrade && runsHaltedRelease(facts, hosts))
     return `That release has failed or was abandoned. To go back, ${adviseDowngradeOf(hosts)}`;
   if (isDowngrade)
-    return `Declare the version that runs. To downgrade k3s instead, see ${manualLink('docs/guide/upgrade-k3s.md#go-back')}.`;
+    return `Declare the version that runs. To downgrade k3s instead, see ${manualLink('docs/trouble/upgrade-problems.md#go-back')}.`;
   const tooOld = hosts.find((host) => isOlderThan(host.nodeVersion, OLDEST_SUPPORTED));
   if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
   if (faults[0] !== undefined) return faults[0].message;

@@ -51,7 +51,7 @@ function upgradePathWarnings(
   const agents =
     datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd')
       ? ''
-      : ` If it has failed only on agents, take only those back: see ${manualLink('docs/guide/upgrade-k3s.md#take-the-agents-back')}.`;
+      : ` If it has failed only on agents, take only those back: see ${manualLink('docs/trouble/upgrade-problems.md#take-the-agents-back')}.`;
   // The base's version may never have run, as when this edit follows the advice to install an intermediate release
   // first. A downgrade is therefore worded with less certainty than `upgrade` words it.
   const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${adviseDowngrade(from, to, datastore)}${agents}`;

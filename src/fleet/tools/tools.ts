@@ -10,7 +10,7 @@ import type { AnsibleRun } from './ansible-run.js';
 // start a separate cluster on that host. The advice for an unknown tool therefore names no playbook run at all.
 
 export const GUIDE = 'docs/reference/playbooks.md';
-export const ONE_AT_A_TIME: Page = `${GUIDE}#one-node-at-a-time`;
+export const ONE_AT_A_TIME: Page = 'docs/guide/run-your-playbook.md#one-node-at-a-time';
 
 /** What an inventory shows of a cluster. */
 export interface Layout {

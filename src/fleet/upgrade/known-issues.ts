@@ -4,7 +4,7 @@ import { isOlderThan, minorReleaseOf } from '../k3s-version.js';
 
 // The k3s releases that break a certain kind of node. docs/development/k3s-facts.md has the sources.
 
-export const KNOWN_ISSUES_GUIDE = 'docs/guide/upgrade-k3s.md#known-issues';
+export const KNOWN_ISSUES_GUIDE = 'docs/trouble/upgrade-problems.md#known-issues';
 
 type IssueName = 'vpn-auth' | 'etcd-over-lan';
 

@@ -13,11 +13,11 @@ import { type Exposure, issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvic
 
 /** What each kind of datastore is restored from, and where the manual says how. */
 export const BACKUPS: Readonly<Record<Datastore, { readonly name: string; readonly guide: `docs/${string}` }>> = {
-  etcd: { name: 'snapshot', guide: 'docs/guide/upgrade-k3s.md#go-back-by-snapshot' },
-  sqlite: { name: 'SQLite backup', guide: 'docs/trouble/recovery.md#restore-a-sqlite-backup' },
+  etcd: { name: 'snapshot', guide: 'docs/trouble/upgrade-problems.md#go-back-by-snapshot' },
+  sqlite: { name: 'SQLite backup', guide: 'docs/reference/single-server.md#restore-a-sqlite-backup' },
 };
 
-export const PUT_BACK_GUIDE = 'docs/guide/upgrade-k3s.md#put-the-old-release-back-on-a-host';
+export const PUT_BACK_GUIDE = 'docs/trouble/upgrade-problems.md#put-the-old-release-back-on-a-host';
 
 export interface UpgradeFault {
   readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';

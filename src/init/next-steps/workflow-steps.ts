@@ -59,7 +59,7 @@ export function stepsAfterFiles(
   const needed = known.filter((name) => reads(text, name));
   if (needed.length > 0) {
     const finish: Step = [
-      `The workflow needs ${formatList(needed, needed.length)}. To store what is missing and open the pull request, follow ${manualLink('docs/guide/github.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
+      `The workflow needs ${formatList(needed, needed.length)}. To store what is missing and open the pull request, follow ${manualLink('docs/reference/workflow.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
       withGivenOptions('fleet-role init'),
     ];
     return [...steps, ...switchSteps(project), finish, ...laterRolloutSteps(workflow, options)];

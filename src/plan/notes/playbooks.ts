@@ -1,6 +1,5 @@
 import { type Host, type Role, withArticle } from '../../fleet/fleet.js';
 import { ANY_FLAG, type DeclaredFlag, type Flag, hasFlag, NODE_FLAGS } from '../../fleet/node-flags.js';
-import { ONE_AT_A_TIME } from '../../fleet/tools/tools.js';
 import { manualLink } from '../../messages/manual.js';
 import type { Note } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
@@ -36,7 +35,7 @@ export function provisioningNotes(facts: Facts): readonly Note[] {
     host.host.tool === 'pyratlabs' && (hasFlagNote.has(host.name) || mayDifferFromPyratLabs(facts, host));
   const hosts = namesOf(facts.hosts.filter(willRestart));
   if (hosts.length === 0) return notes;
-  const message = `fleet-role cannot write exactly what the PyratLabs role would on ${listNames(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${manualLink(ONE_AT_A_TIME)} before that run.`;
+  const message = `fleet-role cannot write exactly what the PyratLabs role would on ${listNames(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${manualLink('docs/reference/playbooks.md#change-a-setting-with-pyratlabs')} before that run.`;
   return [...notes, { code: 'playbook-restarts', message, hosts }];
 }
 

@@ -19,7 +19,7 @@ export function staleWatchNotes(start: Facts, steps: readonly PlannedStep[]): re
   });
   if (!isCompleted) return [];
   const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
-    ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${manualLink('docs/trouble/recovery.md#restart-the-pods')}.`
+    ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${manualLink('docs/reference/single-server.md#restart-the-pods')}.`
     : '';
   const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
   // The promotions may have been reverted after the migration.

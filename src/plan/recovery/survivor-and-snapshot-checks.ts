@@ -53,7 +53,7 @@ export const checkUsableServer: ResetCheck = (facts, survivor, { snapshot }) => 
   }
   const hasLostSqlite = findRecordedSqliteServer(facts) === survivor && !survivor.hasEtcdDatastore;
   if (survivor.isOnSqlite || (hasLostSqlite && snapshot === null)) {
-    const fix = `Restore a backup as ${manualLink('docs/trouble/recovery.md#restore-a-sqlite-backup')} describes.`;
+    const fix = `Restore a backup as ${manualLink('docs/reference/single-server.md#restore-a-sqlite-backup')} describes.`;
     return unusable(`${name} uses SQLite, which has no quorum.`, fix);
   }
   if (snapshot === null) {

@@ -21,7 +21,7 @@ function totalLossRefusals({ desired: { base, cluster } }: ClusterState): readon
   if (!base?.valid) return [];
   const hosts = base.servers;
   if (hosts.length === 0 || !hosts.every((name) => addsLostHost(base, cluster, name))) return [];
-  const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see ${manualLink('docs/trouble/recovery.md#restore-a-snapshot')}. If the previous commit was never applied, revert it first, in a separate commit.`;
+  const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see ${manualLink('docs/trouble/backups.md#restore-after-lost-quorum')}. If the previous commit was never applied, revert it first, in a separate commit.`;
   return [{ code: 'no-majority', message, hosts }];
 }
 

@@ -92,12 +92,12 @@ function describeFix({ facts }: Scope, { host }: HostFacts, { kind }: BinaryObst
     case 'layout':
       // An apply takes no command.
       if (facts.state.intent.maintenance?.followsApply)
-        return `Upgrade with your own command: see ${manualLink('docs/guide/upgrade-k3s.md#upgrade-with-your-own-command')}.`;
+        return `Upgrade with your own command: see ${manualLink('docs/trouble/upgrade-problems.md#upgrade-with-your-own-command')}.`;
       return upgradeOneHost(host);
     case 'read-only':
       return (
         'Make the directory writable, then run this again. If k3s belongs to the operating system image, see ' +
-        `${manualLink('docs/guide/reboot-or-restart.md#the-command')}.`
+        `${manualLink('docs/reference/playbooks.md#the-command')}.`
       );
     case 'download':
       return 'Run this again. If a mirror fails in the same way, copy the release to it again.';

@@ -141,7 +141,7 @@ function describeWayBack(plan: ClusterPlan): string | null {
   if (plan.purpose.some((goal) => changesRoles(goal) && goal.kind !== 'rejoin'))
     return 'To give the change up, revert its commit.';
   if (hasGoal(plan, 'upgrade'))
-    return `To give this release up, see ${manualLink('docs/guide/upgrade-k3s.md#go-back')}.`;
+    return `To give this release up, see ${manualLink('docs/trouble/upgrade-problems.md#go-back')}.`;
   const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
   return abandon && hasGoal(plan, 'restart') ? `To give the restart up, run ${quoteCommands(abandon)}.` : null;
 }

@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
 import { hostKeyFailure, loginFailure } from '../../../src/hosts/ssh/failures.js';
 import { powerOff } from '../../model/events.js';
+import { blocks } from '../markdown.js';
 import { minis, testPage, testSpecialCase, testTask } from './operator.js';
 
 testPage('docs/guide/add-or-remove-nodes.md', async (operator, page) => {
   await operator.adopt();
   operator.addMachine('mini6');
-  const [, addition = ''] = /^ {3}```diff\n(.*?)^ {3}```/ms.exec(page) ?? [];
-  if (operator.isOnMacs) operator.session.edit(addition.replace(/^ {3}/gm, ''));
+  if (operator.isOnMacs) operator.session.edit(blocks('diff', page)[0]);
   else operator.declare('agent', 'mini6');
   await operator.commit();
   if (!operator.isOnGitHub) expect(await operator.apply({ fails: true })).toContain('[not-provisioned]');

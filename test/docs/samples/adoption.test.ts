@@ -1,19 +1,8 @@
 import { expect } from 'vitest';
 import { powerOff, reconnect, stop } from '../../model/events.js';
-import { minis, testPage, testSpecialCase, testTask } from './operator.js';
+import { minis, testSpecialCase, testTask } from './operator.js';
 
 // The tutorial's test covers an ordinary adoption.
-
-testPage('docs/reference/adoption.md', async (operator) => {
-  await operator.adopt();
-  const starts = () => Object.values(operator.session.state.machines).map(({ k3s }) => k3s?.starts);
-  const before = starts();
-  operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
-  operator.show('off', await operator.commitAndApply(), ['✔ Observed', 'Stop'], ['Warnings']);
-  expect((await operator.expectRoles([1, 2, 3], [4, 5])).match(/^\W*mini\d.* none( \|)?$/gm)).toHaveLength(5);
-  expect(Object.values(operator.session.state.machines).map(({ roleFile }) => roleFile)).toEqual(Array(5).fill(null));
-  expect(starts()).toEqual(before);
-});
 
 testTask('fleet-role is turned off although a server is dead', async (operator) => {
   await operator.adopt();

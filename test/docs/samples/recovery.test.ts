@@ -3,7 +3,6 @@ import { loseDatastore, powerOff, reconnect, wipe } from '../../model/events.js'
 import { read } from '../markdown.js';
 import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
-const PAGE = 'docs/trouble/recovery.md';
 const RECOVER = 'recover mini2 --force-unreachable';
 
 async function loseQuorum(operator: Operator): Promise<void> {
@@ -31,7 +30,7 @@ async function expectRecovered(operator: Operator, servers: readonly number[], a
   expect(status).toContain('3 of 3 voters healthy');
 }
 
-testPage(PAGE, async (operator) => {
+testPage('docs/trouble/recovery.md', async (operator) => {
   await loseQuorum(operator);
   const status = await operator.run('status', { fails: true });
   expect(status).toContain('fleet-role recover mini2');
@@ -51,12 +50,6 @@ testPage(PAGE, async (operator) => {
   await operator.run('apply --force-unreachable');
   expect(await operator.run('apply')).not.toContain('mini1');
   await expectRecovered(operator, [2, 4, 5], []);
-
-  await operator.adopt();
-  const rewind = 'recover mini2 --snapshot etcd-snapshot-mini2-1772355600 --allow-rollback';
-  operator.show('rewind', await operator.run(`${rewind} --dry-run`), ['Notes']);
-  await operator.run(rewind);
-  await operator.expectRoles([1, 2, 3], [4, 5]);
 });
 
 testSpecialCase('the lost servers are repaired', async (operator) => {
@@ -118,7 +111,7 @@ testTask(
 testSpecialCase('the same steps restore a snapshot', async (operator) => {
   await loseQuorum(operator);
   operator.happen(loseDatastore, 'mini2');
-  const [, command = ''] = /^fleet-role (recover .*--snapshot.*)/m.exec(read(PAGE)) ?? [];
+  const [, command = ''] = /^fleet-role (recover .*--snapshot.*)/m.exec(read('docs/trouble/backups.md')) ?? [];
   await operator.run(command);
   await replaceLostServers(operator);
   await expectRecovered(operator, [2, 4, 5], []);

@@ -14,7 +14,7 @@ testPage('docs/trouble/repair-server.md', async (operator) => {
   expect(dead).toMatch(/move mini2 mini4 --lost|mini4\W+ replaces \W+mini2/);
   operator.show('dead', dead, ['Message codes']);
   await operator.run('move mini2 mini4 --lost');
-  await operator.commitAndApply();
+  operator.show('replace', await operator.commitAndApply(), ['✔ Observed', 'Applied']);
   await operator.expectRoles([1, 3, 4], [5]);
 
   operator.emptyLostHosts();

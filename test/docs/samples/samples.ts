@@ -10,7 +10,8 @@ import { fleetOf } from '../../model/run.js';
 import { blocks, read, root } from '../markdown.js';
 import { Session } from '../session.js';
 
-const SAMPLE = /(<!-- sample: (\S+) -->\n```text\n)[\s\S]*?^```/gm;
+/** A sample in a numbered step is indented. */
+const SAMPLE = /^( *)(<!-- sample: (\S+) -->\n *```text\n)[\s\S]*?^ *```/gm;
 
 /** The tutorial's inventories, which the other pages continue from. */
 export const [MAC_INVENTORY = '', INVENTORY = ''] = blocks('yaml', read('docs/guide/tutorial.md'));
@@ -61,8 +62,11 @@ export function omit(screen: string, from: string, until?: string): string {
 
 /** Checks that the page shows exactly these samples, by name. */
 export async function expectSamples(page: string, samples: Readonly<Record<string, string>>): Promise<void> {
-  const shown = [...read(page).matchAll(SAMPLE)].map(([, , name]) => name);
+  const shown = [...read(page).matchAll(SAMPLE)].map(([, , , name]) => name);
   expect(shown.toSorted()).toEqual(Object.keys(samples).sort());
-  const current = read(page).replace(SAMPLE, (_, opening, name) => `${opening}${samples[name]}\n\`\`\``);
+  const current = read(page).replace(
+    SAMPLE,
+    (_, indent, opening, name) => indent + opening + `${samples[name]}\n\`\`\``.replace(/^(?=.)/gm, indent),
+  );
   await expect(current, 'If the output has changed, run "npm run docs"').toMatchFileSnapshot(join(root, page));
 }

@@ -5,7 +5,7 @@ import { testPage } from './operator.js';
 testPage('docs/reference/status.md', async (operator) => {
   await operator.adopt();
   operator.happen(stop, 'mini3');
-  operator.show('stopped', await operator.run('status', { fails: true }), ['Message codes', 'HOST']);
+  operator.show('stopped', await operator.run('status', { fails: true }), ['Errors', 'HOST']);
   const [json = ''] = /^\{.*\}$/ms.exec(await operator.session.run('status --json', { exitCode: 1 })) ?? [];
   expect(JSON.parse(json).clusters[0].problems[0].remedy.actions).toMatchObject([{ kind: 'apply' }]);
   await operator.run('apply');

@@ -1,10 +1,15 @@
 import { expect } from 'vitest';
-import { crashLoop, hangEngine, powerOff, repair } from '../../model/events.js';
+import { crashLoop, hangEngine, powerOff, repair, stop } from '../../model/events.js';
 import { quiesce } from '../../model/fleet.js';
 import { testPage, testSpecialCase } from './operator.js';
 
 testPage('docs/trouble/troubleshooting.md', async (operator) => {
   await operator.adopt();
+  operator.happen(stop, 'mini3');
+  operator.show('stopped', await operator.run('status', { fails: true }), ['Message codes']);
+  await operator.run('apply');
+  await operator.run('status');
+
   operator.happen(crashLoop, 'mini4', 'server');
   await operator.run('move mini3 mini4');
   const failure = await operator.commitAndApply({ fails: true });

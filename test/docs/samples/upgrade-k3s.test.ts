@@ -91,23 +91,29 @@ testTask('a merge upgrades the nodes', async (operator) => {
   expect(versions(operator.session.state)).toEqual([NEW]);
 });
 
-testTask('a failed patch upgrade goes back in place', async (operator) => {
-  await adoptRunning(operator, VERSION);
-  declareNew(operator);
-  await operator.commitAndApply();
-  await operator.run('upgrade', {
-    fails: true,
-    inject: ({ action, host }) => (action === 'restart-service' && host === 'mini3' ? 'fail' : undefined),
-  });
-  expect(versions(operator.session.state)).toEqual([VERSION, NEW]);
-  operator.revert();
-  await operator.commit();
-  if (operator.isOnGitHub) await operator.apply();
-  await operator.run('upgrade --ignore-preflight upgrade-path');
-  await operator.run('apply');
-  expect(versions(operator.session.state)).toEqual([VERSION]);
-  await operator.expectRoles([1, 2, 3], [4, 5]);
-});
+// The steps of "Go back" in docs/trouble/upgrade-problems.md. mini2 is upgraded first, and mini3 second.
+for (const isOnMerge of [false, true])
+  for (const failing of minis(2, 3))
+    testTask(
+      `a patch release that fails on ${failing} ${isOnMerge ? 'on merge' : 'by hand'} is given up`,
+      async (operator) => {
+        await adoptRunning(operator, VERSION, { variables: `    fleet_role_upgrade: ${isOnMerge}\n` });
+        declareNew(operator);
+        const crash = {
+          fails: true,
+          beforeStep: (state, { host, action }) =>
+            host === failing && action === 'restart-service' ? { ...state, brokenRelease: NEW } : state,
+        };
+        const report = await operator.commitAndApply(isOnMerge ? crash : {});
+        expect(isOnMerge ? report : await operator.run('upgrade', crash)).toContain('To give this release up');
+        operator.revert();
+        await operator.commitAndApply();
+        if (failing === 'mini3') await operator.run('upgrade --ignore-preflight upgrade-path');
+        expect(versions(operator.session.state)).toEqual([VERSION]);
+        await operator.expectRoles([1, 2, 3], [4, 5]);
+        await operator.run('drift');
+      },
+    );
 
 for (const [servers, source] of [
   [3, 'mini2'],

@@ -82,7 +82,7 @@ test.each(['voter_eligible=true', 'tls_sans="[\'b\']"'])(
     const fixed = follow(files, (await planEdit(files)).warning(CODE));
     const edited = { 'hosts.ini': HOSTS.replace('b\n', `b github_runner_cluster_${setting}\n`) };
     const advice = async (base) => (await planEdit(base, { ...base, ...edited })).warning('playbook-recreates').message;
-    expect(await advice(fixed)).toContain('docs/reference/playbooks.md#one-node-at-a-time');
+    expect(await advice(fixed)).toContain('docs/guide/run-your-playbook.md#one-node-at-a-time');
     expect(await advice(files)).not.toContain('one-node-at-a-time');
   },
 );

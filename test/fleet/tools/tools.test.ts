@@ -9,7 +9,7 @@ import { TOOLS } from '../../../src/fleet/tools/tools.js';
 import { joinVariablesOf } from '../../../src/fleet/variables.js';
 import { read } from '../../docs/markdown.js';
 import type { Files } from '../../helpers/edits.js';
-import { encrypted, guideRecipe, guideSections, inlineVault } from '../../helpers/playbooks.js';
+import { encrypted, guideRecipe, guideSection, inlineVault } from '../../helpers/playbooks.js';
 import { collectionCompose } from '../../test-fleet/tools/collection-compose.js';
 import { collectionNative } from '../../test-fleet/tools/collection-native.js';
 import { installScript } from '../../test-fleet/tools/install-script.js';
@@ -184,7 +184,7 @@ describe('an inline token', () => {
 
 describe.each(Object.values(TOOLS))('docs/reference/playbooks.md follows the table for $title', (tool) => {
   const plain = (text = ''): string => text.replaceAll('`', '');
-  const section = plain(guideSections().get(tool.title));
+  const section = plain(guideSection(tool.title));
 
   test('at the address that messages give', () => {
     expect(`docs/reference/playbooks.md#${tool.title.toLowerCase().replace('.', '').replace(' ', '-')}`).toBe(
@@ -217,9 +217,7 @@ describe.each(Object.values(TOOLS))('docs/reference/playbooks.md follows the tab
   });
 
   test('in its harmful runs', () => {
-    const listed = [...section.matchAll(/^\* \*\*(.*)$/gm)].map(([, line = '']) =>
-      line.replace('**', '').toLowerCase(),
-    );
+    const listed = section.toLowerCase().match(/(?<=^\* ).*/gm) ?? [];
     expect(listed).toEqual(
       tool.harmfulRuns.map(({ run, effect }) => `the ${run} ${effect}.`.toLowerCase().replace(/^the (?=\w+\.yml)/, '')),
     );

@@ -13,8 +13,11 @@ test.each([
   expect(parseActionReference(text)).toBe(expected);
 });
 
-test.each(['README.md', 'docs/reference/cli.md'])('%s installs from a git URL that npm 12 and init accept', (page) => {
-  const commands = read(page).match(/^npm install .*git\+.*/gm);
-  expect(commands).toEqual([expect.stringContaining(' --allow-git=all ')]);
-  expect(parseActionReference(commands[0].split(' ').at(-1))).toBe('OWNER/fleet-role@SHA');
-});
+test.each(['README.md', 'docs/guide/tutorial.md', 'docs/guide/update-or-turn-off.md'])(
+  '%s installs from a git URL that npm 12 and init accept',
+  (page) => {
+    const commands = read(page).match(/npm install .*git\+.*/gm);
+    expect(commands).toEqual([expect.stringContaining(' --allow-git=all ')]);
+    expect(parseActionReference(commands[0].split(' ').at(-1))).toBe('OWNER/fleet-role@SHA');
+  },
+);

@@ -46,7 +46,7 @@ import { listUnfinishedHosts } from './select-hosts.js';
 //
 // A *clause* is an instruction in lower case, which the caller puts after words such as "To go back,".
 
-const GO_BACK = 'docs/guide/upgrade-k3s.md#go-back';
+const GO_BACK = 'docs/trouble/upgrade-problems.md#go-back';
 
 export interface RecordAdvice {
   readonly text: string;

@@ -1,0 +1,56 @@
+import { expect, vi } from 'vitest';
+import { parse, stringify } from 'yaml';
+import * as commandModule from '../../../src/commands/maintenance/restart-operator-command.js';
+import { OK } from '../../../src/operations/step-result.js';
+import { guideRecipe, guideRecipeInputs } from '../../helpers/playbooks.js';
+import type { Simulation } from '../../model/clients.js';
+import { playbook } from '../../model/events.js';
+import { withMachine } from '../../model/fleet.js';
+import { blocks, read } from '../markdown.js';
+import { minis, type Operator, testTask } from './operator.js';
+
+/** The workflow from `init`, with the manual's inputs for this command. */
+function workflowWith(command: string): string {
+  const workflow = parse(read('src/init/workflow/workflow.yml'));
+  const inputs = blocks('yaml', read('docs/reference/playbooks.md'))[0].replace('COMMAND', () => command);
+  Object.assign(workflow.jobs.hosts.steps.at(-1).with, parse(inputs));
+  return stringify(workflow, { lineWidth: 0 });
+}
+
+/** Runs the recipe with the model's playbook in place of Ansible. k3s rejects the setting on the agent `broken`. */
+async function runPlaybook(operator: Operator, broken?: string): Promise<readonly string[]> {
+  const name = operator.isOnMacs ? 'exadev.github_runner.site' : 'k3s.orchestration.site';
+  const hosts: string[] = [];
+  const spyOnCommand = (simulation: Simulation) =>
+    vi.spyOn(commandModule, 'runOperatorCommand').mockImplementation(async (_command, _directory, { host }) => {
+      hosts.push(host.name);
+      const configured = withMachine(simulation.state, host.name, { crashes: host.name === broken ? 'agent' : null });
+      simulation.state = playbook(configured, { servers: minis(1, 2, 3), agents: minis(4, 5) }, [host.name]);
+      // The collection's playbook leaves fleet-role.d/join-url alone.
+      if (operator.isOnMacs)
+        simulation.state = withMachine(simulation.state, host.name, { join: configured.machines[host.name].join });
+      return OK;
+    });
+  if (operator.github === undefined) {
+    const exitCode = broken === undefined ? 0 : 1;
+    await operator.session.run(guideRecipe(name, 'inventory.yml'), { exitCode, prepare: spyOnCommand });
+  } else {
+    const workflow = workflowWith(guideRecipeInputs(name, 'inventory.yml').command);
+    const { check, log } = await operator.github.dispatch(workflow, { mode: 'restart' }, { prepare: spyOnCommand });
+    expect(check.conclusion, log).toBe(broken === undefined ? 'success' : 'failure');
+  }
+  return hosts;
+}
+
+testTask('a setting reaches every node, also after a correction without an apply', async (operator) => {
+  const [wrong, right] = ['    max_pods: many\n', '    max_pods: 200\n'];
+  await operator.adopt({ variables: '    token: example-token\n' });
+  operator.replace('inventory.yml', /$/, wrong);
+  await operator.commitAndApply();
+  expect(await runPlaybook(operator, 'mini4')).toEqual(minis(2, 3, 1, 4));
+  operator.replace('inventory.yml', wrong, right);
+  operator.session.commit();
+  expect(await runPlaybook(operator)).toEqual(minis(4, 5));
+  expect(await runPlaybook(operator)).toHaveLength(5);
+  await operator.run('drift');
+});

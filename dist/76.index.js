@@ -93,7 +93,7 @@ async function resolveMove(project, request, history) {
     }
     const first = chooseFirstServer(cluster, from);
     if (isLost && first === undefined)
-        throw new errors/* UserError */.yo(`${from} is the only server, so ${to} has no other server to join. See ${(0,manual/* manualLink */.RV)('docs/trouble/recovery.md')}.`);
+        throw new errors/* UserError */.yo(`${from} is the only server, so ${to} has no other server to join. See ${(0,manual/* manualLink */.RV)('docs/trouble/backups.md')}.`);
     const addsLostHost = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
     return { ...request, cluster, isDeclared: isToServer, addsLostHost, first: first?.name ?? to };
 }

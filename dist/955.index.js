@@ -724,7 +724,7 @@ function checkCommandInputs(settings) {
         throw new errors/* UserError */.yo(`Only ${modes} accepts the ${(0,option_names/* optionNamed */.b7)(misplaced)}. ${fix}`);
     }
     if (settings.command !== null && !settings.command.includes('FLEET_ROLE_HOST')) {
-        throw new errors/* UserError */.yo(`The ${(0,option_names/* optionNamed */.b7)('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see ${(0,manual/* manualLink */.RV)('docs/reference/playbooks.md')}. In a shell, put the whole command in single quotes.`);
+        throw new errors/* UserError */.yo(`The ${(0,option_names/* optionNamed */.b7)('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see ${(0,manual/* manualLink */.RV)('docs/reference/playbooks.md#the-command')}. In a shell, put the whole command in single quotes.`);
     }
     const isRestart = command?.inputs.includes('command') === true && !command.upgrades;
     const mayLeaveUnchanged = isRestart && (settings.command !== null || settings.abandon);

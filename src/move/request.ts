@@ -60,7 +60,7 @@ export async function resolveMove(project: Project, request: Request, history: H
   const first = chooseFirstServer(cluster, from);
   if (isLost && first === undefined)
     throw new UserError(
-      `${from} is the only server, so ${to} has no other server to join. See ${manualLink('docs/trouble/recovery.md')}.`,
+      `${from} is the only server, so ${to} has no other server to join. See ${manualLink('docs/trouble/backups.md')}.`,
     );
   const addsLostHost = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
   return { ...request, cluster, isDeclared: isToServer, addsLostHost, first: first?.name ?? to };

@@ -194,7 +194,7 @@ function checkCommandInputs(settings: Settings): void {
   }
   if (settings.command !== null && !settings.command.includes('FLEET_ROLE_HOST')) {
     throw new UserError(
-      `The ${optionNamed('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see ${manualLink('docs/reference/playbooks.md')}. In a shell, put the whole command in single quotes.`,
+      `The ${optionNamed('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see ${manualLink('docs/reference/playbooks.md#the-command')}. In a shell, put the whole command in single quotes.`,
     );
   }
   const isRestart = command?.inputs.includes('command') === true && !command.upgrades;

@@ -78,7 +78,7 @@ test.each([
 test('a section is set apart from the path of its file', () => {
   setManualRoot('/opt/fleet-role/');
   expect(manualLink('docs/trouble/upgrade-problems.md#go-back')).toBe(
-    '/opt/fleet-role/docs/guide/upgrade-k3s.md (section go-back)',
+    '/opt/fleet-role/docs/trouble/upgrade-problems.md (section go-back)',
   );
 });
 

@@ -105,7 +105,7 @@ const SCENARIOS: readonly Scenario[] = [
     },
     failingStep: 'drain mini2',
     lines: ['The upgrade to v1.34.7+k3s1 failed on mini2.', 'injected failure.', `${HEALTHY} ${ALONE}`],
-    secondChoice: /^To give this release up, see .*upgrade-k3s\.md#go-back/,
+    secondChoice: /^To give this release up, see .*upgrade-problems\.md#go-back/,
   },
   {
     name: 'a migration',

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { read, root } from './docs/markdown.js';
+import { read, root, sectionOf } from './docs/markdown.js';
 import { command } from './helpers/command.js';
 
 const { scripts } = JSON.parse(read('package.json'));
@@ -33,7 +33,7 @@ test('the quick suite has tests in the folder of every module, and all tests of 
 });
 
 test('the quick suite has every test of a guarantee that needs no Docker', () => {
-  const [guarantees] = /^## Guarantees and their tests$.*?^## /ms.exec(read('docs/development/testing.md'));
+  const guarantees = sectionOf('docs/development/testing.md', 'Guarantees and their tests');
   const named = guarantees.match(/[\w./-]+\.test\.ts/g).map((path) => `test/${path}`);
   expect(named.filter((path) => !quick.includes(path))).toEqual([]);
 });

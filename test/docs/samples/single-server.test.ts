@@ -9,11 +9,15 @@ async function adoptOneServer(operator: Operator, datastore: 'sqlite' | 'etcd'):
   await operator.session.adopt();
 }
 
-testTask('one server on SQLite grows to three, and shrinks to another one', async (operator) => {
-  await adoptOneServer(operator, 'sqlite');
+function declareThreeServers(operator: Operator): void {
   operator.declare('server', 'mini2', 'mini3');
   operator.allowServers(3);
   operator.replace('inventory.yml', 'sqlite', 'etcd');
+}
+
+testTask('one server on SQLite grows to three, and shrinks to another one', async (operator) => {
+  await adoptOneServer(operator, 'sqlite');
+  declareThreeServers(operator);
   expect((await operator.run('plan')).replace(/\s+/g, ' ')).toContain('can miss changes until you run');
   const report = await operator.commitAndApply();
   expect(report).toMatch(operator.isOnGitHub ? /^Next: .*`mode: restart`/m : /\n {4}fleet-role restart$/);
@@ -32,9 +36,7 @@ testTask('one server on SQLite grows to three, and shrinks to another one', asyn
 testTask('after a failed migration, the way back is all that the report advises', async (operator) => {
   await adoptOneServer(operator, 'sqlite');
   operator.happen(withMachine, 'mini1', { migrationFault: 'serves nothing' });
-  operator.declare('server', 'mini2', 'mini3');
-  operator.allowServers(3);
-  operator.replace('inventory.yml', 'sqlite', 'etcd');
+  declareThreeServers(operator);
   const report = await operator.commitAndApply({ fails: true });
   expect(report.match(/mv etcd/g)).toHaveLength(1);
   expect(report).not.toMatch(/To retry|revert its commit/);
@@ -43,9 +45,7 @@ testTask('after a failed migration, the way back is all that the report advises'
 testTask('after the way back from a failed migration, a revert keeps the cluster on SQLite', async (operator) => {
   await adoptOneServer(operator, 'sqlite');
   operator.happen(withMachine, 'mini1', { migrationFault: 'keeps exiting' });
-  operator.declare('server', 'mini2', 'mini3');
-  operator.allowServers(3);
-  operator.replace('inventory.yml', 'sqlite', 'etcd');
+  declareThreeServers(operator);
   await operator.commitAndApply({ fails: true });
   operator.happen((state) => quiesce(restart(undoMigration(stop(state, 'mini1'), 'mini1'), 'mini1', 'server')));
   operator.revert();

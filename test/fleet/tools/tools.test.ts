@@ -7,7 +7,7 @@ import {
 } from '../../../src/fleet/tools/advice.js';
 import { TOOLS } from '../../../src/fleet/tools/tools.js';
 import { joinVariablesOf } from '../../../src/fleet/variables.js';
-import { read } from '../../docs/markdown.js';
+import { read, sectionOf } from '../../docs/markdown.js';
 import type { Files } from '../../helpers/edits.js';
 import { encrypted, guideRecipe, guideSection, inlineVault } from '../../helpers/playbooks.js';
 import { collectionCompose } from '../../test-fleet/tools/collection-compose.js';
@@ -190,7 +190,7 @@ describe.each(Object.values(TOOLS))('docs/reference/playbooks.md follows the tab
     expect(`docs/reference/playbooks.md#${tool.title.toLowerCase().replace('.', '').replace(' ', '-')}`).toBe(
       tool.guide,
     );
-    const signs = /^## The provisioning tool$(.*)/ms.exec(read('docs/development/discovery.md'))?.[1];
+    const signs = sectionOf('docs/development/discovery.md', 'The provisioning tool');
     for (const variable of tool.signs) expect(signs).toContain(variable);
   });
 

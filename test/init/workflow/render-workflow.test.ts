@@ -11,6 +11,7 @@ import { NETWORKS, suggestNetwork } from '../../../src/init/workflow/network.js'
 import { renderNightly, renderWorkflow, type WorkflowSpec } from '../../../src/init/workflow/render-workflow.js';
 import { triggerPaths } from '../../../src/init/workflow/trigger-paths.js';
 import { namesFor } from '../../../src/init/workflow/workflow-names.js';
+import { sectionOf } from '../../docs/markdown.js';
 import { workflowProblems } from '../../helpers/workflow-schema.js';
 import { INI, projectOf } from '../layouts.js';
 
@@ -82,9 +83,7 @@ test.each(WITH_HOSTS)('the %s workflow follows the security advice', (network) =
     expect(other).toMatch(/@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
     expect(page('examples/tailscale/README.md')).toContain(other);
   }
-  const section = page('docs/guide/github.md')
-    .split('\n## ')
-    .find((each) => each.startsWith('Protect the SSH key'));
+  const section = sectionOf('docs/guide/github.md', 'Protect the SSH key');
   for (const secret of text.match(/(?<=secrets\.)\w+/g)) expect(section).toContain(secret);
 });
 

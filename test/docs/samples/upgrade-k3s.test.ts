@@ -91,6 +91,25 @@ testTask('a merge upgrades the nodes', async (operator) => {
   expect(versions(operator.session.state)).toEqual([NEW]);
 });
 
+// The commands in the order of a failed run's report.
+testTask('a failed patch upgrade goes back in place', async (operator) => {
+  await adoptRunning(operator, VERSION);
+  declareNew(operator);
+  await operator.commitAndApply();
+  await operator.run('upgrade', {
+    fails: true,
+    inject: ({ action, host }) => (action === 'restart-service' && host === 'mini3' ? 'fail' : undefined),
+  });
+  expect(versions(operator.session.state)).toEqual([VERSION, NEW]);
+  operator.revert();
+  await operator.commit();
+  if (operator.isOnGitHub) await operator.apply();
+  await operator.run('upgrade --ignore-preflight upgrade-path');
+  await operator.run('apply');
+  expect(versions(operator.session.state)).toEqual([VERSION]);
+  await operator.expectRoles([1, 2, 3], [4, 5]);
+});
+
 // The steps of "Go back" in docs/trouble/upgrade-problems.md. mini2 is upgraded first, and mini3 second.
 for (const isOnMerge of [false, true])
   for (const failing of minis(2, 3))

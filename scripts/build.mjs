@@ -12,6 +12,8 @@ const run = (name, ...args) => execFileSync(`node_modules/.bin/${name}`, args, {
 for (const folder of ['lib', 'dist']) rmSync(folder, { recursive: true, force: true });
 // Node.js would read the comments at every start.
 run('tsc', '--removeComments');
+// The repository's package.json maps subpath imports to src/, but ncc must find the compiled files.
+writeFileSync('lib/package.json', JSON.stringify({ type: 'module', imports: { '#*': './*' } }));
 // ncc's cache outlives the clone and can inject code from another commit that was built at the same path.
 run('ncc', 'build', 'lib/bundle.js', '--no-cache', '-o', 'dist');
 renameSync('dist/index.js', 'dist/bundle.js');
@@ -36,7 +38,7 @@ function writeLicenses() {
   const imported = globSync('lib/**/*.js')
     .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/(?:^import [^']*|\bimport\()'([^']+)'/gm)])
     .map(([, name]) => name);
-  const packages = [...new Set(imported)].filter((name) => !/^(?:\.|node:)/.test(name)).sort();
+  const packages = [...new Set(imported)].filter((name) => !/^(?:[.#]|node:)/.test(name)).sort();
   writeFileSync('lib/packages.js', packages.map((name, index) => `export * as p${index} from '${name}';\n`).join(''));
   run('ncc', 'build', 'lib/packages.js', '--no-cache', '--quiet', '-o', 'lib/packages', '--license', 'licenses.txt');
   cpSync('lib/packages/licenses.txt', 'dist/licenses.txt');

@@ -9,10 +9,10 @@ export const modules = {
 /* harmony export */   printSuggestions: () => (/* binding */ printSuggestions)
 /* harmony export */ });
 /* harmony import */ var _bomb_sh_tab__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35380);
-/* harmony import */ var _init_workflow_network_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79096);
-/* harmony import */ var _preflight_check_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43719);
-/* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96955);
-/* harmony import */ var _workstation_options_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62989);
+/* harmony import */ var _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7063);
+/* harmony import */ var _core_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19633);
+/* harmony import */ var _workstation_environment_options_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85327);
+/* harmony import */ var _workstation_init_workflow_network_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42500);
 /* harmony import */ var _program_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52080);
 /* harmony import */ var _script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(12890);
 
@@ -22,12 +22,12 @@ export const modules = {
 
 
 
-const PATHS = [..._workstation_options_js__WEBPACK_IMPORTED_MODULE_4__/* .PATH_OPTIONS */ .bI, 'inventory', 'playbook-dir', 'repository'];
+const PATHS = [..._workstation_environment_options_js__WEBPACK_IMPORTED_MODULE_3__/* .PATH_OPTIONS */ .bI, 'inventory', 'playbook-dir', 'repository'];
 const CHOICES = {
-    drain: _settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .DRAIN_MODES */ .M,
+    drain: _core_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .DRAIN_MODES */ .M,
     rollout: ['all', 'none'],
-    network: Object.keys(_init_workflow_network_js__WEBPACK_IMPORTED_MODULE_1__/* .NETWORKS */ .Of),
-    'ignore-preflight': _preflight_check_js__WEBPACK_IMPORTED_MODULE_2__/* .IGNORABLE_CHECKS */ .OO,
+    network: Object.keys(_workstation_init_workflow_network_js__WEBPACK_IMPORTED_MODULE_4__/* .NETWORKS */ .Of),
+    'ignore-preflight': _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_1__/* .IGNORABLE_CHECKS */ .OO,
 };
 function printSuggestions(args) {
     const words = joinQuoted(args);
@@ -96,7 +96,7 @@ function printDirective(name) {
 
 /***/ }),
 
-/***/ 79096:
+/***/ 42500:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -106,7 +106,7 @@ function printDirective(name) {
 /* harmony export */   tY: () => (/* binding */ isNetwork)
 /* harmony export */ });
 /* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(89441);
+/* harmony import */ var _core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71185);
 
 
 const NETWORKS = {
@@ -132,7 +132,7 @@ const PRIVATE = [
 ];
 function readMesh({ inventory, fleet }) {
     const textOf = (short) => {
-        const found = inventory.resolve(fleet.clusters[0]?.servers[0] ?? '', _fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + short);
+        const found = inventory.resolve(fleet.clusters[0]?.servers[0] ?? '', _core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + short);
         return found?.kind === 'known' && typeof found.value === 'string' && !found.isConfidential ? found.value : null;
     };
     return {

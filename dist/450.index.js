@@ -8,12 +8,12 @@ export const modules = {
 __webpack_require__.a(__webpack_module__, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 __webpack_require__.r(__webpack_exports__);
 /* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54317);
-/* harmony import */ var _github_abandoned_check_run_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(86214);
-/* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16067);
-/* harmony import */ var _github_toolkit_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27785);
-/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(14853);
-/* harmony import */ var _settings_secret_inputs_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91227);
-/* harmony import */ var _system_remove_directory_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26555);
+/* harmony import */ var _adapters_github_abandoned_check_run_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65419);
+/* harmony import */ var _adapters_github_logger_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64800);
+/* harmony import */ var _adapters_github_toolkit_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69636);
+/* harmony import */ var _adapters_os_remove_directory_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(60469);
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32789);
+/* harmony import */ var _core_settings_secret_inputs_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38763);
 /* harmony import */ var _state_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62287);
 
 
@@ -24,26 +24,26 @@ __webpack_require__.r(__webpack_exports__);
 
 
 async function cleanUp() {
-    for (const secret of (0,_settings_secret_inputs_js__WEBPACK_IMPORTED_MODULE_5__/* .listSecretInputs */ .Q)(_actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput))
-        (0,_github_logger_js__WEBPACK_IMPORTED_MODULE_2__/* .maskSecret */ .$l)(secret);
-    const logger = (0,_github_logger_js__WEBPACK_IMPORTED_MODULE_2__/* .processLogger */ .k0)();
+    for (const secret of (0,_core_settings_secret_inputs_js__WEBPACK_IMPORTED_MODULE_5__/* .listSecretInputs */ .Q)(_actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput))
+        (0,_adapters_github_logger_js__WEBPACK_IMPORTED_MODULE_2__/* .maskSecret */ .$l)(secret);
+    const logger = (0,_adapters_github_logger_js__WEBPACK_IMPORTED_MODULE_2__/* .processLogger */ .k0)();
     for (const path of JSON.parse(_actions_core__WEBPACK_IMPORTED_MODULE_0__.getState(_state_js__WEBPACK_IMPORTED_MODULE_4__/* .STATE */ .c.secretFiles) || '[]')) {
         try {
-            await (0,_system_remove_directory_js__WEBPACK_IMPORTED_MODULE_3__/* .removeDirectory */ .q)(path);
+            await (0,_adapters_os_remove_directory_js__WEBPACK_IMPORTED_MODULE_3__/* .removeDirectory */ .q)(path);
         }
         catch (error) {
-            logger.warning(`Cannot remove ${path}: ${(0,_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__/* .messageOf */ .bD)(error)}. Delete it from the runner manually.`);
+            logger.warning(`Cannot remove ${path}: ${(0,_core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__/* .messageOf */ .bD)(error)}. Delete it from the runner manually.`);
         }
     }
     const checkRun = _actions_core__WEBPACK_IMPORTED_MODULE_0__.getState(_state_js__WEBPACK_IMPORTED_MODULE_4__/* .STATE */ .c.checkRun);
     if (checkRun === '')
         return;
-    const { connectGitHub } = await Promise.all(/* import() */[__webpack_require__.e(239), __webpack_require__.e(636)]).then(__webpack_require__.bind(__webpack_require__, 70636));
-    await (0,_github_abandoned_check_run_js__WEBPACK_IMPORTED_MODULE_1__/* .closeAbandonedCheckRun */ ._)(connectGitHub(_actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('token'), { logger }), JSON.parse(checkRun), logger);
+    const { connectGitHub } = await Promise.all(/* import() */[__webpack_require__.e(239), __webpack_require__.e(563)]).then(__webpack_require__.bind(__webpack_require__, 22563));
+    await (0,_adapters_github_abandoned_check_run_js__WEBPACK_IMPORTED_MODULE_1__/* .closeAbandonedCheckRun */ ._)(connectGitHub(_actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('token'), { logger }), JSON.parse(checkRun), logger);
 }
 for (const stream of [process.stdout, process.stderr])
     stream.on('error', () => { });
-await (0,_github_toolkit_js__WEBPACK_IMPORTED_MODULE_7__/* .loadToolkit */ .fl)();
+await (0,_adapters_github_toolkit_js__WEBPACK_IMPORTED_MODULE_7__/* .loadToolkit */ .fl)();
 await cleanUp();
 
 __webpack_async_result__();
@@ -69,14 +69,14 @@ function saveState(name, value) {
 
 /***/ }),
 
-/***/ 86214:
+/***/ 65419:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   F: () => (/* binding */ completeCheckRun),
 /* harmony export */   _: () => (/* binding */ closeAbandonedCheckRun)
 /* harmony export */ });
-/* harmony import */ var _api_errors_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95291);
+/* harmony import */ var _api_errors_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(12008);
 
 async function closeAbandonedCheckRun(github, { owner, repo, id, outcome }, logger) {
     const { conclusion, title } = outcome ?? { conclusion: 'cancelled', title: 'The run was interrupted' };
@@ -97,7 +97,7 @@ async function completeCheckRun(github, { owner, repo, id }, conclusion, output,
 
 /***/ }),
 
-/***/ 95291:
+/***/ 12008:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -105,8 +105,8 @@ async function completeCheckRun(github, { owner, repo, id }, conclusion, output,
 /* harmony export */   gg: () => (/* binding */ describeApiError),
 /* harmony export */   hB: () => (/* binding */ needing)
 /* harmony export */ });
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-/* harmony import */ var _rate_limit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88435);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _rate_limit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(29860);
 
 
 function isDenied(error) {
@@ -117,7 +117,7 @@ function describeApiError(error, permission) {
     if ((0,_rate_limit_js__WEBPACK_IMPORTED_MODULE_1__/* .isRateLimit */ .a)(error))
         return `GitHub's rate limit was exceeded (${detail}). Retry later.`;
     if (isDenied(error)) {
-        return `GitHub denied access (${detail}). Add "permissions: ${permission}" to the job and use github.token as the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('token')}. Pull requests from a fork get a read-only token.`;
+        return `GitHub denied access (${detail}). Add "permissions: ${permission}" to the job and use github.token as the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('token')}. Pull requests from a fork get a read-only token.`;
     }
     return `${detail}.`;
 }
@@ -130,7 +130,7 @@ function needing(permission) {
 
 /***/ }),
 
-/***/ 88435:
+/***/ 29860:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -193,7 +193,22 @@ class RateLimitGate {
 
 /***/ }),
 
-/***/ 91227:
+/***/ 60469:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   q: () => (/* binding */ removeDirectory)
+/* harmony export */ });
+/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
+
+function removeDirectory(path) {
+    return (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.rm)(path, { recursive: true, force: true, maxRetries: 3 });
+}
+
+
+/***/ }),
+
+/***/ 38763:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -205,21 +220,6 @@ function listSecretInputs(read) {
         .filter((secret) => secret.trim() !== '');
     const lines = secrets.flatMap((secret) => secret.split(/\r?\n/)).map((line) => line.trim());
     return [...new Set([...secrets, ...lines.filter((line) => line.length >= 8 && !line.startsWith('-----'))])];
-}
-
-
-/***/ }),
-
-/***/ 26555:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   q: () => (/* binding */ removeDirectory)
-/* harmony export */ });
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
-
-function removeDirectory(path) {
-    return (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.rm)(path, { recursive: true, force: true, maxRetries: 3 });
 }
 
 

@@ -2,6 +2,76 @@ export const id = 691;
 export const ids = [691];
 export const modules = {
 
+/***/ 15046:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   I: () => (/* binding */ ownRelease),
+/* harmony export */   Z: () => (/* binding */ gitHubName)
+/* harmony export */ });
+/* harmony import */ var _assets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90122);
+
+function ownRelease() {
+    const { version, repository, gitHead } = JSON.parse((0,_assets_js__WEBPACK_IMPORTED_MODULE_0__/* .asset */ .LY)('../package.json'));
+    const name = gitHubName(typeof repository === 'object' ? repository.url : repository);
+    return name === null ? null : { repository: name, ref: gitHead ?? `v${version}` };
+}
+function gitHubName(url) {
+    return /(?:^github:|[/@]github\.com[:/])([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/.exec(url ?? '')?.[1] ?? null;
+}
+
+
+/***/ }),
+
+/***/ 42670:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AA: () => (/* binding */ releaseFilesUrl),
+/* harmony export */   C1: () => (/* binding */ workflowUrls),
+/* harmony export */   Ek: () => (/* binding */ repositoryUrl),
+/* harmony export */   JJ: () => (/* binding */ actionFilesUrl),
+/* harmony export */   Vp: () => (/* binding */ runUrl)
+/* harmony export */ });
+/* harmony import */ var _core_report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49276);
+/* harmony import */ var _own_release_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15046);
+
+
+function repositoryUrl({ GITHUB_SERVER_URL: server }, repository) {
+    const name = repository.replace(`${server}/`, '').replace(/\.git$/, '');
+    return server && /^\w[\w-]*\/[\w.-]+$/.test(name) ? `${server}/${name}` : null;
+}
+function runUrl(env) {
+    const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
+    if (!server || !repository || !id)
+        return null;
+    return `${server}/${repository}/actions/runs/${id}/attempts/${env.GITHUB_RUN_ATTEMPT ?? '1'}`;
+}
+function workflowUrls(env) {
+    const [, name, file] = /^(.+?)\/\.github\/workflows\/([^/]+?\.ya?ml)@/.exec(env.GITHUB_WORKFLOW_REF ?? '') ?? [];
+    const repository = repositoryUrl(env, name ?? env.GITHUB_REPOSITORY ?? '');
+    if (repository === null)
+        return null;
+    if (file === undefined)
+        return { formUrl: `${repository}/actions`, fileUrl: `${repository}/tree/HEAD/.github/workflows` };
+    const path = (0,_core_report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .encodePath */ .O0)(file.replace(/^(fleet-role[a-z\d-]*)\.nightly\./, '$1.'));
+    return {
+        formUrl: `${repository}/actions/workflows/${path}`,
+        fileUrl: `${repository}/blob/HEAD/.github/workflows/${path}`,
+    };
+}
+function actionFilesUrl(env) {
+    const { GITHUB_SERVER_URL: server, GITHUB_ACTION_REPOSITORY: repository, GITHUB_ACTION_REF: ref } = env;
+    return server && repository ? `${server}/${repository}/blob/${ref || 'HEAD'}/` : null;
+}
+function releaseFilesUrl() {
+    const release = (0,_own_release_js__WEBPACK_IMPORTED_MODULE_1__/* .ownRelease */ .I)();
+    return release && `https://github.com/${release.repository}/blob/${release.ref}/`;
+}
+
+
+/***/ }),
+
 /***/ 90122:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -204,26 +274,26 @@ __webpack_require__.d(__webpack_exports__, {
   a: () => (/* binding */ runCli)
 });
 
+// EXTERNAL MODULE: ./lib/adapters/github/logger.js
+var github_logger = __webpack_require__(64800);
+// EXTERNAL MODULE: ./lib/adapters/github/toolkit.js
+var toolkit = __webpack_require__(69636);
+// EXTERNAL MODULE: ./lib/adapters/github/urls.js
+var urls = __webpack_require__(42670);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
-// EXTERNAL MODULE: ./lib/github/logger.js
-var github_logger = __webpack_require__(16067);
-// EXTERNAL MODULE: ./lib/github/toolkit.js
-var toolkit = __webpack_require__(27785);
-// EXTERNAL MODULE: ./lib/github/urls.js
-var urls = __webpack_require__(72401);
-// EXTERNAL MODULE: ./lib/messages/errors.js
-var errors = __webpack_require__(14853);
-// EXTERNAL MODULE: ./lib/messages/manual.js
-var manual = __webpack_require__(16812);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/core/messages/errors.js
+var errors = __webpack_require__(32789);
+// EXTERNAL MODULE: ./lib/core/messages/manual.js
+var manual = __webpack_require__(24604);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./node_modules/commander/esm.mjs
 var esm = __webpack_require__(48179);
-// EXTERNAL MODULE: ./lib/operations/command-properties.js
-var command_properties = __webpack_require__(18297);
-// EXTERNAL MODULE: ./lib/text/quoting.js
-var quoting = __webpack_require__(96252);
+// EXTERNAL MODULE: ./lib/core/operations/command-properties.js
+var command_properties = __webpack_require__(79785);
+// EXTERNAL MODULE: ./lib/core/text/quoting.js
+var quoting = __webpack_require__(19692);
 // EXTERNAL MODULE: ./lib/cli/completion/script.js
 var script = __webpack_require__(12890);
 ;// CONCATENATED MODULE: ./lib/cli/hints.js
@@ -393,8 +463,8 @@ function explain({ code, message }, lastWord) {
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
-// EXTERNAL MODULE: ./lib/workstation/options.js
-var workstation_options = __webpack_require__(62989);
+// EXTERNAL MODULE: ./lib/workstation/environment/options.js
+var environment_options = __webpack_require__(85327);
 // EXTERNAL MODULE: ./lib/cli/command-help.js
 var command_help = __webpack_require__(89871);
 ;// CONCATENATED MODULE: ./lib/cli/given-options.js
@@ -410,8 +480,8 @@ const NEVER_REPEATED = ['host', 'to', 'yes', 'confirm'];
 function givenOptions({ mode, ...options }, usesShortOption) {
     const switches = (0,cli_program/* switchNames */.tT)();
     const spell = (name, value) => {
-        if (!(0,workstation_options/* isRepeatable */.su)(name, value))
-            return workstation_options/* PASSWORD_PROMPTS */.Q1.filter(({ replaces }) => replaces.includes(name)).map(({ shortFlag }) => shortFlag);
+        if (!(0,environment_options/* isRepeatable */.su)(name, value))
+            return environment_options/* PASSWORD_PROMPTS */.Q1.filter(({ replaces }) => replaces.includes(name)).map(({ shortFlag }) => shortFlag);
         if (switches.includes(name) && value === 'true')
             return [`--${name}`];
         if (switches.includes(name) && value === 'false')
@@ -475,7 +545,7 @@ async function runCli(args) {
 }
 async function parseAndRun(args, logger) {
     if (args[0] === 'complete' && args[1] === '--') {
-        const { printSuggestions } = await Promise.all(/* import() */[__webpack_require__.e(955), __webpack_require__.e(252)]).then(__webpack_require__.bind(__webpack_require__, 31252));
+        const { printSuggestions } = await Promise.all(/* import() */[__webpack_require__.e(633), __webpack_require__.e(252)]).then(__webpack_require__.bind(__webpack_require__, 31252));
         printSuggestions(args.slice(2));
         return 0;
     }
@@ -492,7 +562,7 @@ async function parseAndRun(args, logger) {
     const usesShortOption = args.some((arg) => arg.startsWith('-i'));
     const given = givenOptions(options, usesShortOption);
     (0,option_names/* setFrontEnd */.Rl)('cli', given.forCommand);
-    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(955), __webpack_require__.e(750), __webpack_require__.e(192)]).then(__webpack_require__.bind(__webpack_require__, 44192));
+    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(633), __webpack_require__.e(985), __webpack_require__.e(146)]).then(__webpack_require__.bind(__webpack_require__, 51146));
     return runCommand(options, given, usesShortOption, logger);
 }
 
@@ -530,10 +600,10 @@ __webpack_require__.d(__webpack_exports__, {
 var esm = __webpack_require__(48179);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
-// EXTERNAL MODULE: ./lib/messages/manual.js
-var manual = __webpack_require__(16812);
-// EXTERNAL MODULE: ./lib/operations/command-properties.js
-var command_properties = __webpack_require__(18297);
+// EXTERNAL MODULE: ./lib/core/messages/manual.js
+var manual = __webpack_require__(24604);
+// EXTERNAL MODULE: ./lib/core/operations/command-properties.js
+var command_properties = __webpack_require__(79785);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
 ;// CONCATENATED MODULE: ./lib/cli/action-inputs.js
@@ -817,7 +887,7 @@ function headingOf(option) {
 
 /***/ }),
 
-/***/ 6599:
+/***/ 69399:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -904,7 +974,7 @@ const FIXED_INVENTORY_PATHS = [
 
 /***/ }),
 
-/***/ 54248:
+/***/ 50264:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -931,7 +1001,7 @@ function hasEnabledCluster({ clusters }) {
 
 /***/ }),
 
-/***/ 31747:
+/***/ 31891:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -941,8 +1011,8 @@ function hasEnabledCluster({ clusters }) {
 /* harmony export */   wS: () => (/* binding */ toolOf),
 /* harmony export */   xV: () => (/* binding */ GUIDE)
 /* harmony export */ });
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
-/* harmony import */ var _text_quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96252);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19692);
 
 
 const GUIDE = 'docs/reference/playbooks.md';
@@ -950,9 +1020,9 @@ const ONE_AT_A_TIME = 'docs/guide/run-your-playbook.md#one-node-at-a-time';
 const UPGRADE_PLAYBOOK = 'upgrade-node.yml';
 const limited = (playbook) => `ansible-playbook ${playbook} -i INVENTORY --limit "$FLEET_ROLE_HOST"`;
 const runSite = (hosts) => `Run k3s-ansible's site.yml with --limit ${hosts}.`;
-const runAddNode = (hosts) => `Run add-node.yml from ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} with --limit ${hosts}. Do not run techno-tim's site.yml.`;
+const runAddNode = (hosts) => `Run add-node.yml from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} with --limit ${hosts}. Do not run techno-tim's site.yml.`;
 const runCollection = (hosts) => `Run your playbook with --limit ${hosts}.`;
-const limitWith = (host, variables) => (0,_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteWords */ .AD)('--limit', host, ...Object.entries(variables).flatMap(([name, value]) => ['-e', `${name}=${value}`]));
+const limitWith = (host, variables) => (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteWords */ .AD)('--limit', host, ...Object.entries(variables).flatMap(([name, value]) => ['-e', `${name}=${value}`]));
 const RESET = { run: 'reset.yml', effect: 'uninstalls k3s and deletes its data' };
 const TOOLS = {
     'k3s-ansible': {
@@ -990,7 +1060,7 @@ const TOOLS = {
         isRerunnable: false,
         addsWithFullRun: false,
         addAgent: runAddNode,
-        addAgentThrough: (host, { address }) => `Run add-node.yml from ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} with ${limitWith(host, { apiserver_endpoint: address })}. Do not run techno-tim's site.yml.`,
+        addAgentThrough: (host, { address }) => `Run add-node.yml from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} with ${limitWith(host, { apiserver_endpoint: address })}. Do not run techno-tim's site.yml.`,
         reinstallServer: runAddNode,
         upgradeCommand: limited(UPGRADE_PLAYBOOK),
         limitedPlaybook: null,
@@ -1087,9 +1157,9 @@ const TOOLS = {
         bootstrapVariable: null,
         isRerunnable: false,
         addsWithFullRun: false,
-        addAgent: (hosts) => `Set up ${hosts} as ${hosts.includes(',') ? 'agents' : 'an agent'} without changing another host. Not every playbook can: read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} first.`,
-        addAgentThrough: (host, { url }) => `Set up ${host} as an agent that joins ${url}, without changing another host. Not every playbook can: read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} first.`,
-        reinstallServer: (host) => `Set up ${host} without changing another host. Not every playbook can: read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} first.`,
+        addAgent: (hosts) => `Set up ${hosts} as ${hosts.includes(',') ? 'agents' : 'an agent'} without changing another host. Not every playbook can: read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} first.`,
+        addAgentThrough: (host, { url }) => `Set up ${host} as an agent that joins ${url}, without changing another host. Not every playbook can: read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} first.`,
+        reinstallServer: (host) => `Set up ${host} without changing another host. Not every playbook can: read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(GUIDE)} first.`,
         upgradeCommand: null,
         limitedPlaybook: null,
         harmfulRuns: [],
@@ -1102,13 +1172,13 @@ function toolOf(host) {
 
 /***/ }),
 
-/***/ 54771:
+/***/ 16579:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   L: () => (/* binding */ assignRoles)
 /* harmony export */ });
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(6599);
+/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69399);
 
 function assignRoles(hosts, settings) {
     const forced = new Map();
@@ -1134,7 +1204,7 @@ function assignRoles(hosts, settings) {
 
 /***/ }),
 
-/***/ 60695:
+/***/ 77799:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -1143,9 +1213,9 @@ function assignRoles(hosts, settings) {
 /* harmony export */   Pg: () => (/* binding */ describeSideEffects),
 /* harmony export */   lO: () => (/* binding */ predictRoleSideEffects)
 /* harmony export */ });
-/* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(54248);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
-/* harmony import */ var _assign_roles_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(54771);
+/* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50264);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
+/* harmony import */ var _assign_roles_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16579);
 
 
 
@@ -1188,7 +1258,7 @@ function describeSideEffects({ moved }) {
 
 /***/ }),
 
-/***/ 89441:
+/***/ 71185:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -1217,9 +1287,9 @@ function describeSideEffects({ moved }) {
 /* harmony export */   pQ: () => (/* binding */ isFreeForm),
 /* harmony export */   vz: () => (/* binding */ sourceOf)
 /* harmony export */ });
-/* harmony import */ var _inventory_value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(17969);
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6599);
-/* harmony import */ var _tools_tools_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31747);
+/* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19809);
+/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69399);
+/* harmony import */ var _tools_tools_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31891);
 
 
 
@@ -1319,7 +1389,7 @@ function isFreeForm(name) {
     return SENSITIVE.has(name);
 }
 function sourceOf({ name, written, source, file, line, isConfidential }) {
-    const value = typeof written === 'string' ? written : (0,_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(written);
+    const value = typeof written === 'string' ? written : (0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(written);
     const isSecret = isFreeForm(name) || isConfidential;
     return { file, line, source, value, shown: isSecret ? null : value };
 }
@@ -1338,119 +1408,7 @@ function isGlobal(variable) {
 
 /***/ }),
 
-/***/ 69051:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: () => (/* binding */ ownRelease),
-/* harmony export */   Z: () => (/* binding */ gitHubName)
-/* harmony export */ });
-/* harmony import */ var _assets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90122);
-
-function ownRelease() {
-    const { version, repository, gitHead } = JSON.parse((0,_assets_js__WEBPACK_IMPORTED_MODULE_0__/* .asset */ .LY)('../package.json'));
-    const name = gitHubName(typeof repository === 'object' ? repository.url : repository);
-    return name === null ? null : { repository: name, ref: gitHead ?? `v${version}` };
-}
-function gitHubName(url) {
-    return /(?:^github:|[/@]github\.com[:/])([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/.exec(url ?? '')?.[1] ?? null;
-}
-
-
-/***/ }),
-
-/***/ 72401:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AA: () => (/* binding */ releaseFilesUrl),
-/* harmony export */   C1: () => (/* binding */ workflowUrls),
-/* harmony export */   Ek: () => (/* binding */ repositoryUrl),
-/* harmony export */   JJ: () => (/* binding */ actionFilesUrl),
-/* harmony export */   Vp: () => (/* binding */ runUrl)
-/* harmony export */ });
-/* harmony import */ var _report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80524);
-/* harmony import */ var _own_release_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69051);
-
-
-function repositoryUrl({ GITHUB_SERVER_URL: server }, repository) {
-    const name = repository.replace(`${server}/`, '').replace(/\.git$/, '');
-    return server && /^\w[\w-]*\/[\w.-]+$/.test(name) ? `${server}/${name}` : null;
-}
-function runUrl(env) {
-    const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
-    if (!server || !repository || !id)
-        return null;
-    return `${server}/${repository}/actions/runs/${id}/attempts/${env.GITHUB_RUN_ATTEMPT ?? '1'}`;
-}
-function workflowUrls(env) {
-    const [, name, file] = /^(.+?)\/\.github\/workflows\/([^/]+?\.ya?ml)@/.exec(env.GITHUB_WORKFLOW_REF ?? '') ?? [];
-    const repository = repositoryUrl(env, name ?? env.GITHUB_REPOSITORY ?? '');
-    if (repository === null)
-        return null;
-    if (file === undefined)
-        return { formUrl: `${repository}/actions`, fileUrl: `${repository}/tree/HEAD/.github/workflows` };
-    const path = (0,_report_formats_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .encodePath */ .O0)(file.replace(/^(fleet-role[a-z\d-]*)\.nightly\./, '$1.'));
-    return {
-        formUrl: `${repository}/actions/workflows/${path}`,
-        fileUrl: `${repository}/blob/HEAD/.github/workflows/${path}`,
-    };
-}
-function actionFilesUrl(env) {
-    const { GITHUB_SERVER_URL: server, GITHUB_ACTION_REPOSITORY: repository, GITHUB_ACTION_REF: ref } = env;
-    return server && repository ? `${server}/${repository}/blob/${ref || 'HEAD'}/` : null;
-}
-function releaseFilesUrl() {
-    const release = (0,_own_release_js__WEBPACK_IMPORTED_MODULE_1__/* .ownRelease */ .I)();
-    return release && `https://github.com/${release.repository}/blob/${release.ref}/`;
-}
-
-
-/***/ }),
-
-/***/ 75691:
-/***/ ((__webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-__webpack_require__.a(__webpack_module__, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
-__webpack_require__.r(__webpack_exports__);
-/* harmony import */ var _cli_main_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95670);
-/* harmony import */ var _cli_node_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35925);
-/* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16067);
-/* harmony import */ var _github_toolkit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27785);
-
-
-
-
-for (const stream of [process.stdout, process.stderr])
-    stream.on('error', () => { });
-function isAtTerminal() {
-    const isAction = Object.entries(process.env).some(([name, value]) => value && (/^GITHUB_(?:ACTIONS|EVENT_NAME)$/.test(name) || name === 'INPUT_MODE'));
-    return process.stdout.isTTY === true && !isAction;
-}
-const args = process.argv.slice(2);
-const unsupported = (0,_cli_node_version_js__WEBPACK_IMPORTED_MODULE_2__/* .describeUnsupportedNodeJs */ .S)();
-if (args.length > 0) {
-    process.exitCode = await (0,_cli_main_js__WEBPACK_IMPORTED_MODULE_0__/* .runCli */ .a)(args);
-}
-else if (isAtTerminal()) {
-    process.exitCode = await (0,_cli_main_js__WEBPACK_IMPORTED_MODULE_0__/* .runCli */ .a)(['--help']);
-}
-else if (unsupported === null) {
-    const { runAction } = await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(260), __webpack_require__.e(317), __webpack_require__.e(905)]).then(__webpack_require__.bind(__webpack_require__, 64905));
-    process.exitCode = await runAction();
-}
-else {
-    await (0,_github_toolkit_js__WEBPACK_IMPORTED_MODULE_3__/* .loadToolkit */ .fl)();
-    (0,_github_logger_js__WEBPACK_IMPORTED_MODULE_1__/* .processLogger */ .k0)().error(unsupported);
-    process.exitCode = 1;
-}
-
-__webpack_async_result__();
-} catch(e) { __webpack_async_result__(e); } }, 1);
-
-/***/ }),
-
-/***/ 24851:
+/***/ 40931:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -1495,7 +1453,7 @@ class InputError extends Error {
 
 /***/ }),
 
-/***/ 17969:
+/***/ 19809:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -1507,8 +1465,8 @@ class InputError extends Error {
 /* harmony export */   sp: () => (/* binding */ InventoryParseError),
 /* harmony export */   wj: () => (/* binding */ isValueMap)
 /* harmony export */ });
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24851);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40931);
 
 
 class Vaulted {
@@ -1548,14 +1506,14 @@ class Budget {
         this.#remaining -= tokens;
         if (this.#remaining >= 0)
             return;
-        throw new InventoryParseError('too-big', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .ownWords */ .I1)((0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('inventory'))}`, line);
+        throw new InventoryParseError('too-big', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .ownWords */ .I1)((0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('inventory'))}`, line);
     }
 }
 
 
 /***/ }),
 
-/***/ 14215:
+/***/ 64887:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -1632,7 +1590,7 @@ function withoutNames(message, names) {
 
 /***/ }),
 
-/***/ 62719:
+/***/ 85881:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -1648,13 +1606,13 @@ __webpack_require__.d(__webpack_exports__, {
   hv: () => (/* binding */ withFallback)
 });
 
-// EXTERNAL MODULE: ./lib/fleet/variables.js
-var variables = __webpack_require__(89441);
-// EXTERNAL MODULE: ./lib/fleet/topology/assign-roles.js
-var assign_roles = __webpack_require__(54771);
-// EXTERNAL MODULE: ./lib/fleet/topology/role-edit.js
-var role_edit = __webpack_require__(60695);
-;// CONCATENATED MODULE: ./lib/fleet/topology/move-edit.js
+// EXTERNAL MODULE: ./lib/core/fleet/variables.js
+var variables = __webpack_require__(71185);
+// EXTERNAL MODULE: ./lib/core/fleet/topology/assign-roles.js
+var assign_roles = __webpack_require__(16579);
+// EXTERNAL MODULE: ./lib/core/fleet/topology/role-edit.js
+var role_edit = __webpack_require__(77799);
+;// CONCATENATED MODULE: ./lib/core/fleet/topology/move-edit.js
 
 
 
@@ -1720,11 +1678,11 @@ function isIni(file) {
     return file !== null && !/\.(?:ya?ml|json)$|(?:^|\/)(?:group|host)_vars\//.test(file);
 }
 
-// EXTERNAL MODULE: ./lib/messages/workflow-form.js
-var workflow_form = __webpack_require__(40906);
-// EXTERNAL MODULE: ./lib/operations/remedy.js
-var operations_remedy = __webpack_require__(26884);
-;// CONCATENATED MODULE: ./lib/operations/advice.js
+// EXTERNAL MODULE: ./lib/core/messages/workflow-form.js
+var workflow_form = __webpack_require__(70458);
+// EXTERNAL MODULE: ./lib/core/operations/remedy.js
+var operations_remedy = __webpack_require__(63412);
+;// CONCATENATED MODULE: ./lib/core/operations/advice.js
 
 
 
@@ -1766,7 +1724,7 @@ function dropColonAfterRun(text) {
 
 /***/ }),
 
-/***/ 67015:
+/***/ 35383:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -1782,7 +1740,7 @@ function dropColonAfterRun(text) {
 /* harmony export */   oZ: () => (/* binding */ lineText),
 /* harmony export */   xY: () => (/* binding */ prefixLabel)
 /* harmony export */ });
-/* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(40906);
+/* harmony import */ var _core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70458);
 
 const FOLDS = ['The plan', 'Background'];
 function textBlocks(lines) {
@@ -1809,8 +1767,8 @@ function describeWhereToRun(commands, index) {
     const host = commands[index]?.host ?? null;
     if (host !== null)
         return [`# on ${host}`];
-    if ((0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)() !== null)
-        return index > 0 && commands[index - 1]?.host === null ? [] : [`# ${_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .IN_TERMINAL */ .$0}`];
+    if ((0,_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)() !== null)
+        return index > 0 && commands[index - 1]?.host === null ? [] : [`# ${_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .IN_TERMINAL */ .$0}`];
     const previousHost = commands[index - 1]?.host ?? null;
     return previousHost === null ? [] : ['# in the fleet repository'];
 }
@@ -1830,7 +1788,7 @@ function omitShownItems(items, shownLines) {
 
 /***/ }),
 
-/***/ 80524:
+/***/ 49276:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -1839,10 +1797,10 @@ function omitShownItems(items, shownLines) {
 /* harmony export */   l6: () => (/* binding */ toMarkdown),
 /* harmony export */   xv: () => (/* binding */ truncate)
 /* harmony export */ });
-/* harmony import */ var _messages_problem_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14215);
-/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67015);
-/* harmony import */ var _escape_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98662);
-/* harmony import */ var _workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(83025);
+/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64887);
+/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35383);
+/* harmony import */ var _escape_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97526);
+/* harmony import */ var _workflow_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62433);
 
 
 
@@ -1976,7 +1934,7 @@ function buildLink(location, text, source) {
         return null;
     const fragment = line === null ? '' : `#L${line}`;
     const url = `${source.repositoryUrl}/blob/${commit ?? source.commit}/${encodePath(file)}${fragment}`;
-    const fileAndLine = (0,_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .locationOf */ .hD)(location) ?? file;
+    const fileAndLine = (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .locationOf */ .hD)(location) ?? file;
     return { label: text.includes(fileAndLine) ? fileAndLine : file, url };
 }
 function encodePath(path) {
@@ -1986,18 +1944,18 @@ function encodePath(path) {
 
 /***/ }),
 
-/***/ 83025:
+/***/ 62433:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   C: () => (/* binding */ withWorkflowAdvice),
 /* harmony export */   n: () => (/* binding */ linkForm)
 /* harmony export */ });
-/* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(40906);
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
-/* harmony import */ var _text_code_spans_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20698);
-/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67015);
+/* harmony import */ var _core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70458);
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85881);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63412);
+/* harmony import */ var _core_text_code_spans_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50954);
+/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35383);
 
 
 
@@ -2005,7 +1963,7 @@ function encodePath(path) {
 
 const HOW_TO_REVERT = 'To revert an edit, press "Revert" on its merged pull request, and merge that.';
 function withWorkflowAdvice(blocks, { linksForm = false } = {}) {
-    const workflow = (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)();
+    const workflow = (0,_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)();
     if (workflow === null)
         return blocks;
     const worded = blocks.map(wordCommands);
@@ -2017,8 +1975,8 @@ function withWorkflowAdvice(blocks, { linksForm = false } = {}) {
     return [...worded.toSpliced(first + 1, 0, ...directions), ...(linksForm ? reverts : [])];
 }
 function linkForm(markdown) {
-    const formUrl = (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)()?.formUrl;
-    const pieces = markdown.matchAll(new RegExp(`${_text_code_spans_js__WEBPACK_IMPORTED_MODULE_4__/* .CODE_SPAN */ .$p}|${_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .FORM_MENTION */ .UW.source}`, 'g'));
+    const formUrl = (0,_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .currentWorkflow */ .Tw)()?.formUrl;
+    const pieces = markdown.matchAll(new RegExp(`${_core_text_code_spans_js__WEBPACK_IMPORTED_MODULE_4__/* .CODE_SPAN */ .$p}|${_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .FORM_MENTION */ .UW.source}`, 'g'));
     const mention = [...pieces].find(({ groups }) => groups?.fence === undefined);
     if (formUrl === undefined || mention === undefined)
         return markdown;
@@ -2034,9 +1992,9 @@ function wordCommands(block) {
 }
 function wordItem(item) {
     const { commands = [], lead, ...rest } = item;
-    if (!commands.some(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .canRunFromForm */ .Sc))
+    if (!commands.some(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .canRunFromForm */ .Sc))
         return item;
-    return lead === undefined ? { ...rest, text: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .appendCommands */ .td)(item.text, commands) } : rest;
+    return lead === undefined ? { ...rest, text: (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .appendCommands */ .td)(item.text, commands) } : rest;
 }
 function textOf(block) {
     const lineToText = (line) => (typeof line === 'string' ? line : line.text);
@@ -2048,12 +2006,12 @@ function textOf(block) {
 }
 function listDirections({ formUrl, fileUrl }, text, linksForm) {
     const lines = [];
-    if (_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .FORM_MENTION */ .UW.test(text)) {
+    if (_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .FORM_MENTION */ .UW.test(text)) {
         if (!linksForm)
             lines.push(`The workflow's form is under "Run workflow" at ${formUrl}.`);
-        lines.push(...(0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .describeFields */ .VO)(text));
+        lines.push(...(0,_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .describeFields */ .VO)(text));
     }
-    if (text.includes(_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .IN_WORKFLOW_FILE */ .rJ)) {
+    if (text.includes(_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_0__/* .IN_WORKFLOW_FILE */ .rJ)) {
         const how = `The workflow file is ${fileUrl}. After an edit, start a new run, because a re-run uses the old file.`;
         lines.push({ code: null, text: how, url: fileUrl });
     }
@@ -2063,7 +2021,49 @@ function listDirections({ formUrl, fileUrl }, text, linksForm) {
 
 /***/ }),
 
-/***/ 62989:
+/***/ 75691:
+/***/ ((__webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+__webpack_require__.a(__webpack_module__, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
+__webpack_require__.r(__webpack_exports__);
+/* harmony import */ var _adapters_github_logger_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64800);
+/* harmony import */ var _adapters_github_toolkit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69636);
+/* harmony import */ var _cli_main_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95670);
+/* harmony import */ var _cli_node_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35925);
+
+
+
+
+for (const stream of [process.stdout, process.stderr])
+    stream.on('error', () => { });
+function isAtTerminal() {
+    const isAction = Object.entries(process.env).some(([name, value]) => value && (/^GITHUB_(?:ACTIONS|EVENT_NAME)$/.test(name) || name === 'INPUT_MODE'));
+    return process.stdout.isTTY === true && !isAction;
+}
+const args = process.argv.slice(2);
+const unsupported = (0,_cli_node_version_js__WEBPACK_IMPORTED_MODULE_2__/* .describeUnsupportedNodeJs */ .S)();
+if (args.length > 0) {
+    process.exitCode = await (0,_cli_main_js__WEBPACK_IMPORTED_MODULE_1__/* .runCli */ .a)(args);
+}
+else if (isAtTerminal()) {
+    process.exitCode = await (0,_cli_main_js__WEBPACK_IMPORTED_MODULE_1__/* .runCli */ .a)(['--help']);
+}
+else if (unsupported === null) {
+    const { runAction } = await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(260), __webpack_require__.e(317), __webpack_require__.e(905)]).then(__webpack_require__.bind(__webpack_require__, 64905));
+    process.exitCode = await runAction();
+}
+else {
+    await (0,_adapters_github_toolkit_js__WEBPACK_IMPORTED_MODULE_3__/* .loadToolkit */ .fl)();
+    (0,_adapters_github_logger_js__WEBPACK_IMPORTED_MODULE_0__/* .processLogger */ .k0)().error(unsupported);
+    process.exitCode = 1;
+}
+
+__webpack_async_result__();
+} catch(e) { __webpack_async_result__(e); } }, 1);
+
+/***/ }),
+
+/***/ 85327:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -2072,8 +2072,8 @@ function listDirections({ formUrl, fileUrl }, text, linksForm) {
 /* harmony export */   bI: () => (/* binding */ PATH_OPTIONS),
 /* harmony export */   su: () => (/* binding */ isRepeatable)
 /* harmony export */ });
-/* harmony import */ var _report_formats_escape_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98662);
-/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48983);
+/* harmony import */ var _core_report_formats_escape_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97526);
+/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(46013);
 
 
 const PATH_OPTIONS = [
@@ -2101,7 +2101,7 @@ function listPasswordPrompts(options) {
 const URL_WITH_CREDENTIALS = /^https?:\/\/(?:[^/]*@|.*\?)|:\/\/[^/]*:[^/]*@/i;
 const PIPE = /^\/(?:dev\/(?:fd\/|stdin)|proc\/)/;
 function isRepeatable(name, value) {
-    if (SECRETS.includes(name) || URL_WITH_CREDENTIALS.test(value.trim()) || (0,_report_formats_escape_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeInvisible */ .ts)(value) !== value)
+    if (SECRETS.includes(name) || URL_WITH_CREDENTIALS.test(value.trim()) || (0,_core_report_formats_escape_js__WEBPACK_IMPORTED_MODULE_0__/* .escapeInvisible */ .ts)(value) !== value)
         return false;
     if (!PATH_OPTIONS.includes(name))
         return true;
@@ -2113,7 +2113,7 @@ function isRepeatable(name, value) {
 
 /***/ }),
 
-/***/ 48983:
+/***/ 46013:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {

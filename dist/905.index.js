@@ -9,11 +9,11 @@ export const modules = {
 /* harmony export */   runAction: () => (/* binding */ runAction)
 /* harmony export */ });
 /* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54317);
-/* harmony import */ var _github_toolkit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27785);
-/* harmony import */ var _github_urls_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(72401);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
-/* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(40906);
-/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18297);
+/* harmony import */ var _adapters_github_toolkit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69636);
+/* harmony import */ var _adapters_github_urls_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42670);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70458);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79785);
 /* harmony import */ var _state_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62287);
 
 
@@ -23,11 +23,11 @@ export const modules = {
 
 
 async function runAction() {
-    await (0,_github_toolkit_js__WEBPACK_IMPORTED_MODULE_6__/* .loadToolkit */ .fl)();
-    (0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .setManualRoot */ .Zk)((0,_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .actionFilesUrl */ .JJ)(process.env) ?? (0,_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseFilesUrl */ .AA)() ?? '');
-    (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_3__/* .setWorkflow */ .yX)(readWorkflow());
+    await (0,_adapters_github_toolkit_js__WEBPACK_IMPORTED_MODULE_6__/* .loadToolkit */ .fl)();
+    (0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .setManualRoot */ .Zk)((0,_adapters_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .actionFilesUrl */ .JJ)(process.env) ?? (0,_adapters_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseFilesUrl */ .AA)() ?? '');
+    (0,_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_3__/* .setWorkflow */ .yX)(readWorkflow());
     const secretFiles = [];
-    const { invoke } = await Promise.all(/* import() */[__webpack_require__.e(288), __webpack_require__.e(955), __webpack_require__.e(750)]).then(__webpack_require__.bind(__webpack_require__, 48750));
+    const { invoke } = await Promise.all(/* import() */[__webpack_require__.e(288), __webpack_require__.e(633), __webpack_require__.e(985)]).then(__webpack_require__.bind(__webpack_require__, 63985));
     return invoke({
         readInput: _actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput,
         onSecretFiles(paths) {
@@ -38,9 +38,9 @@ async function runAction() {
     });
 }
 function readWorkflow() {
-    const urls = (0,_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .workflowUrls */ .C1)(process.env);
-    const mode = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .MODES */ .FN.find((each) => each === _actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('mode'));
-    const run = mode !== undefined && (0,_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .changesHosts */ .HL)(mode) ? { mode, host: _actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('host') } : _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY_RUN */ .t8;
+    const urls = (0,_adapters_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .workflowUrls */ .C1)(process.env);
+    const mode = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .MODES */ .FN.find((each) => each === _actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('mode'));
+    const run = mode !== undefined && (0,_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .changesHosts */ .HL)(mode) ? { mode, host: _actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput('host') } : _core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY_RUN */ .t8;
     return urls && { ...urls, run };
 }
 

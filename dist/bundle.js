@@ -573,8 +573,8 @@ var __webpack_exports__ = {};
 /* harmony export */   V: () => (/* binding */ runMain),
 /* harmony export */   a: () => (/* binding */ runPost)
 /* harmony export */ });
-const runMain = () => Promise.all(/* import() */[__nccwpck_require__.e(546), __nccwpck_require__.e(779), __nccwpck_require__.e(691)]).then(__nccwpck_require__.bind(__nccwpck_require__, 75691));
-const runPost = () => Promise.all(/* import() */[__nccwpck_require__.e(752), __nccwpck_require__.e(260), __nccwpck_require__.e(317), __nccwpck_require__.e(779), __nccwpck_require__.e(450)]).then(__nccwpck_require__.bind(__nccwpck_require__, 45242));
+const runMain = () => Promise.all(/* import() */[__nccwpck_require__.e(546), __nccwpck_require__.e(652), __nccwpck_require__.e(691)]).then(__nccwpck_require__.bind(__nccwpck_require__, 75691));
+const runPost = () => Promise.all(/* import() */[__nccwpck_require__.e(752), __nccwpck_require__.e(260), __nccwpck_require__.e(317), __nccwpck_require__.e(652), __nccwpck_require__.e(450)]).then(__nccwpck_require__.bind(__nccwpck_require__, 45242));
 
 var __webpack_exports__runMain = __webpack_exports__.V;
 var __webpack_exports__runPost = __webpack_exports__.a;

@@ -1,4 +1,5 @@
-// Writes the words and paths in the program's own strings, which src/loading/secrets/confidential.ts never replaces.
+// Writes the words and paths in the program's own strings. Reports never replace them with a placeholder: see
+// src/engine/revisions/secrets/public-text.ts.
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseAst } from 'vitest/node';
 
@@ -6,6 +7,8 @@ import { parseAst } from 'vitest/node';
 const SKIPPED = ['command-help', 'demo', 'examples', 'hints', 'program'].map((name) => `src/cli/${name}.ts`);
 /** A shorter value is never hidden. */
 const MIN_LENGTH = 4;
+/** The start of a path in src/. No message has it, and a runner must still mask an encrypted value `workstation`. */
+const PART = /^#?(?:core|adapters|engine|workstation)\//;
 
 function stringsIn(node) {
   if (typeof node !== 'object' || node === null || node.type === 'ImportDeclaration') return [];
@@ -16,6 +19,12 @@ function stringsIn(node) {
 
 const words = globSync('src/**/*.ts', { exclude: SKIPPED })
   .flatMap((path) => stringsIn(parseAst(readFileSync(path, 'utf8'), { lang: 'ts' })))
-  .flatMap((text) => text.toLowerCase().match(/(?:~?\/|\.)?\w(?:[\w./-]*\w)?/g) ?? [])
+  .flatMap(
+    (text) =>
+      text
+        .replace(PART, '')
+        .toLowerCase()
+        .match(/(?:~?\/|\.)?\w(?:[\w./-]*\w)?/g) ?? [],
+  )
   .filter((word) => word.length >= MIN_LENGTH);
 writeFileSync('dist/own-words.txt', `${[...new Set(words)].sort().join('\n')}\n`);

@@ -1,7 +1,7 @@
-import { runCli } from './cli/main.js';
-import { describeUnsupportedNodeJs } from './cli/node-version.js';
-import { processLogger } from './github/logger.js';
-import { loadToolkit } from './github/toolkit.js';
+import { processLogger } from '#adapters/github/logger.js';
+import { loadToolkit } from '#adapters/github/toolkit.js';
+import { runCli } from '#cli/main.js';
+import { describeUnsupportedNodeJs } from '#cli/node-version.js';
 
 // A lost runner closes these pipes. Ignore the write errors so that a step in progress on a host can finish.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
@@ -21,7 +21,7 @@ if (args.length > 0) {
 } else if (isAtTerminal()) {
   process.exitCode = await runCli(['--help']);
 } else if (unsupported === null) {
-  const { runAction } = await import('./action/main.js');
+  const { runAction } = await import('#action/main.js');
   process.exitCode = await runAction();
 } else {
   await loadToolkit();

@@ -2,31 +2,34 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { MODES } from '../src/operations/command-properties.js';
+import { MODES } from '#core/operations/command-properties.js';
 
 const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
-/** The top-level modules of src/. Each may import only from those listed before it. */
-const MODULES =
-  'assets text messages system inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action inventory-editor workstation terminal move export init cli index bundle'.split(
-    ' ',
-  );
-const PURE = [
-  'text',
-  'inventory',
-  'fleet',
-  'fitness',
-  'operations',
-  'state',
-  'diagnosis',
-  'preflight',
-  'plan',
-  'status',
-  'report',
+/** The parts of src/ that have several modules. */
+const PARTS = {
+  core: 'text messages inventory fleet etcd-fitness operations state diagnosis preflight plan status report settings',
+  adapters: 'os hosts kubernetes git github',
+  engine: 'revisions reconcile commands',
+  workstation: 'inventory-editor environment terminal move export init',
+};
+const modulesOf = (part: string) => PARTS[part].split(' ').map((name) => `${part}/${name}`);
+/** Each module may import only from those before it. */
+const MODULES = [
+  ...modulesOf('core'),
+  'assets',
+  ...modulesOf('adapters'),
+  ...modulesOf('engine'),
+  'action',
+  ...modulesOf('workstation'),
+  'cli',
+  'index',
+  'bundle',
 ];
+const PURE = modulesOf('core').filter((name) => !['core/messages', 'core/settings'].includes(name));
 
 const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
-const moduleOf = (path: string) => path.replace(/\.ts$/, '').split('/')[0] ?? '';
+const moduleOf = (path: string) => MODULES.find((name) => path.startsWith(`${name}/`) || path === `${name}.ts`) ?? '';
 const codeOf = (path: string) =>
   readFileSync(join(SRC, path), 'utf8')
     .replace(/^\s*\/\*[\s\S]*?\*\//gm, '')
@@ -34,7 +37,9 @@ const codeOf = (path: string) =>
 const importsOf = (path: string) =>
   [...codeOf(path).matchAll(/\bfrom '([^']+)';|\bimport\([^')]*'([^']+)'/g)].map(([, name, lazy]) => name ?? lazy);
 const dependenciesOf = (path: string) =>
-  importsOf(path).flatMap((name) => (name.startsWith('.') ? join(dirname(path), name).replace(/\.js$/, '.ts') : []));
+  importsOf(path)
+    .filter((name) => /^[.#]/.test(name))
+    .map((name) => (name.startsWith('#') ? name.slice(1) : join(dirname(path), name)).replace(/\.js$/, '.ts'));
 
 it('each module imports only from lower layers', () => {
   const violations = files.flatMap((path) => {
@@ -65,7 +70,9 @@ it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomnes
     (path) =>
       moduleOf(path) === name &&
       (effects.test(codeOf(path)) ||
-        dependenciesOf(path).some((each) => ['hosts', 'cluster', 'system'].includes(moduleOf(each))) ||
+        dependenciesOf(path).some((each) =>
+          ['adapters/hosts', 'adapters/kubernetes', 'adapters/os'].includes(moduleOf(each)),
+        ) ||
         importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
   );
   expect(impure).toEqual([]);
@@ -83,7 +90,7 @@ it('pure code and its imports have no mutable collection at module level', () =>
       .map(([, name]) => `${path}: ${name}`);
   });
   // This one memoizes a pure function of its key.
-  expect(mutable).toEqual(['fleet/discovery/find-role-groups.ts: rankedGroups']);
+  expect(mutable).toEqual(['core/fleet/discovery/find-role-groups.ts: rankedGroups']);
 });
 
 it('only the Action reads inputs through the Actions toolkit', () => {
@@ -93,10 +100,10 @@ it('only the Action reads inputs through the Actions toolkit', () => {
 it('only the front ends and the start of a command choose the wording of messages', () => {
   const choosing = files.filter(
     (path) =>
-      moduleOf(path) !== 'messages' &&
+      moduleOf(path) !== 'core/messages' &&
       /\b(?:setFrontEnd|setManualRoot|setWorkflow|setIgnoredChecks|markAsOnlyPlanning)\(/.test(codeOf(path)),
   );
-  expect([...new Set(choosing.map(dirname))].sort()).toEqual(['action', 'cli', 'commands/invocation']);
+  expect([...new Set(choosing.map(dirname))].sort()).toEqual(['action', 'cli', 'engine/commands/invocation']);
 });
 
 it('the CLI does not depend on the Action', () => {
@@ -113,7 +120,9 @@ it('only the table of commands tells modes apart', () => {
   expect(files.filter((path) => comparison.test(codeOf(path)))).toEqual([]);
 });
 
-const clientFiles = files.filter((path) => ['hosts', 'cluster', 'reconcile'].includes(moduleOf(path)));
+const clientFiles = files.filter((path) =>
+  ['adapters/hosts', 'adapters/kubernetes', 'engine/reconcile'].includes(moduleOf(path)),
+);
 
 it('hosts and clusters are polled only through waitFor', () => {
   // A loop is its first line and the lines that are indented further.
@@ -122,7 +131,7 @@ it('hosts and clusters are polled only through waitFor', () => {
     (codeOf(path).match(loops) ?? []).filter((loop) => /sleep|setTimeout|delay\(/i.test(loop)).map(() => path),
   );
   // The executor's loop plans and executes steps, and pauses only when none is permitted.
-  expect(polling).toEqual(['reconcile/executor/execute.ts']);
+  expect(polling).toEqual(['engine/reconcile/executor/execute.ts']);
 });
 
 it('the name of an interval or a limit has one value', () => {
@@ -133,10 +142,10 @@ it('the name of an interval or a limit has one value', () => {
 
 it('no module variable holds the state of a host or cluster', () => {
   const state = /\bWeak(?:Map|Set)\b|^(?:export )?(?:let |const \w+(?:: .*)? = new (?:Map|Set)(?:<.*>)?\(\))/m;
-  // The first memoizes scrypt, and the second lists the secrets to mask in any output.
+  // The first lists the secrets to mask in any output, and the second memoizes scrypt.
   expect(clientFiles.filter((path) => state.test(codeOf(path))).sort()).toEqual([
-    'cluster/nodes/node-password.ts',
-    'hosts/remote/redact-secrets.ts',
+    'adapters/hosts/remote/redact-secrets.ts',
+    'adapters/kubernetes/nodes/node-password.ts',
   ]);
 });
 
@@ -148,6 +157,6 @@ it('no decision depends on the wording of a message', () => {
 });
 
 it('the files in commands/ are the commands, under the names that users type', () => {
-  const names = files.filter((path) => dirname(path) === 'commands').map((path) => basename(path, '.ts'));
+  const names = files.filter((path) => dirname(path) === 'engine/commands').map((path) => basename(path, '.ts'));
   expect(names.toSorted()).toEqual(MODES.toSorted());
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion } from '../src/fleet/k3s-version.js';
-import { describeUncheckedRelease } from '../src/fleet/upgrade/known-issues.js';
-import { checkUpgradePath } from '../src/fleet/upgrade/upgrade-path.js';
-import { VERSION_VARIABLES } from '../src/fleet/variables.js';
+import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion } from '#core/fleet/k3s-version.js';
+import { describeUncheckedRelease } from '#core/fleet/upgrade/known-issues.js';
+import { checkUpgradePath } from '#core/fleet/upgrade/upgrade-path.js';
+import { VERSION_VARIABLES } from '#core/fleet/variables.js';
 import { blocks, read } from './docs/markdown.js';
 
 // Checks examples/renovate without Renovate, by imitating the few options that the example uses.

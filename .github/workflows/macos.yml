@@ -41,7 +41,7 @@ jobs:
           PLAN: ${{ steps.action.outputs.plan }}
         run: node -e 'assert(JSON.parse(process.env.PLAN).clusters[0].hosts.some(({ role }) => role === "server"))'
       - name: Install sops as a generated workflow does
-        run: /bin/bash -eo pipefail dist/init/workflow/install-sops.sh
+        run: /bin/bash -eo pipefail dist/workstation/init/workflow/install-sops.sh
       - name: Run sops
         run: sops --version --disable-version-check
       - name: Parse the shipped scripts

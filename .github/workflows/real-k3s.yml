@@ -10,13 +10,13 @@ on:
       - .github/real-k3s/**
       - .github/workflows/real-k3s.yml
       - examples/node/**
-      - src/cluster/**
-      - src/hosts/**
+      - src/adapters/kubernetes/**
+      - src/adapters/hosts/**
       - src/node/**
-      - src/plan/drain.ts
-      - src/plan/recovery/**
-      - src/plan/restart/**
-      - src/plan/uncordon.ts
+      - src/core/plan/drain.ts
+      - src/core/plan/recovery/**
+      - src/core/plan/restart/**
+      - src/core/plan/uncordon.ts
       - test/test-fleet/**
 permissions: {}
 concurrency:

@@ -1,9 +1,9 @@
 import * as core from '@actions/core';
-import { loadToolkit } from '../github/toolkit.js';
-import { actionFilesUrl, releaseFilesUrl, workflowUrls } from '../github/urls.js';
-import { setManualRoot } from '../messages/manual.js';
-import { APPLY_RUN, type CurrentWorkflow, setWorkflow } from '../messages/workflow-form.js';
-import { changesHosts, MODES } from '../operations/command-properties.js';
+import { loadToolkit } from '#adapters/github/toolkit.js';
+import { actionFilesUrl, releaseFilesUrl, workflowUrls } from '#adapters/github/urls.js';
+import { setManualRoot } from '#core/messages/manual.js';
+import { APPLY_RUN, type CurrentWorkflow, setWorkflow } from '#core/messages/workflow-form.js';
+import { changesHosts, MODES } from '#core/operations/command-properties.js';
 import { STATE, saveState } from './state.js';
 
 /** Runs the Action's main step. Returns the exit code. */
@@ -12,7 +12,7 @@ export async function runAction(): Promise<number> {
   setManualRoot(actionFilesUrl(process.env) ?? releaseFilesUrl() ?? '');
   setWorkflow(readWorkflow());
   const secretFiles: string[] = [];
-  const { invoke } = await import('../commands/invocation/invoke.js');
+  const { invoke } = await import('#engine/commands/invocation/invoke.js');
   return invoke({
     readInput: core.getInput,
     onSecretFiles(paths) {

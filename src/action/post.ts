@@ -2,12 +2,12 @@
 // any state, so it must not depend on that state to tell the two steps apart. It imports no command.
 
 import * as core from '@actions/core';
-import { closeAbandonedCheckRun } from '../github/abandoned-check-run.js';
-import { maskSecret, processLogger } from '../github/logger.js';
-import { loadToolkit } from '../github/toolkit.js';
-import { messageOf } from '../messages/errors.js';
-import { listSecretInputs } from '../settings/secret-inputs.js';
-import { removeDirectory } from '../system/remove-directory.js';
+import { closeAbandonedCheckRun } from '#adapters/github/abandoned-check-run.js';
+import { maskSecret, processLogger } from '#adapters/github/logger.js';
+import { loadToolkit } from '#adapters/github/toolkit.js';
+import { removeDirectory } from '#adapters/os/remove-directory.js';
+import { messageOf } from '#core/messages/errors.js';
+import { listSecretInputs } from '#core/settings/secret-inputs.js';
 import { STATE } from './state.js';
 
 /** Removes key files and closes the check run in case the main step was killed. Never fails the job. */
@@ -23,7 +23,7 @@ async function cleanUp(): Promise<void> {
   }
   const checkRun = core.getState(STATE.checkRun);
   if (checkRun === '') return;
-  const { connectGitHub } = await import('../github/client.js');
+  const { connectGitHub } = await import('#adapters/github/client.js');
   await closeAbandonedCheckRun(connectGitHub(core.getInput('token'), { logger }), JSON.parse(checkRun), logger);
 }
 

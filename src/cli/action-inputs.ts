@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { asset } from '../assets.js';
+import { asset } from '#assets.js';
 
 export interface Input {
   readonly description: string;

@@ -3,10 +3,10 @@
 
 import type { Option } from 'commander';
 import { type Command, CommanderError } from 'commander';
-import { UserError } from '../messages/errors.js';
-import { commandNamed } from '../operations/command-properties.js';
-import { quoteWords } from '../text/quoting.js';
-import type { Options } from '../workstation/options.js';
+import { UserError } from '#core/messages/errors.js';
+import { commandNamed } from '#core/operations/command-properties.js';
+import { quoteWords } from '#core/text/quoting.js';
+import type { Options } from '#workstation/environment/options.js';
 import { SHELLS } from './completion/script.js';
 import { hintFor } from './hints.js';
 import { createProgram } from './program.js';

@@ -1,6 +1,6 @@
 // What the help says about each command. Every command accepts every option, but lists only those that matter to it.
 
-import type { Page } from '../messages/manual.js';
+import type { Page } from '#core/messages/manual.js';
 import type { CommandName } from './examples.js';
 
 /** The options under each heading of the help. Every list of options in this file is separated by spaces. */

@@ -4,10 +4,10 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type FrontEnd, invoke } from '../commands/invocation/invoke.js';
-import type { Logger } from '../messages/logger.js';
-import { removeDirectory } from '../system/remove-directory.js';
-import type { Options } from '../workstation/options.js';
+import { removeDirectory } from '#adapters/os/remove-directory.js';
+import type { Logger } from '#core/messages/logger.js';
+import { type FrontEnd, invoke } from '#engine/commands/invocation/invoke.js';
+import type { Options } from '#workstation/environment/options.js';
 
 interface Roles {
   readonly servers: readonly string[];

@@ -1,4 +1,4 @@
-import type { Mode } from '../operations/command-properties.js';
+import type { Mode } from '#core/operations/command-properties.js';
 
 export type CommandName = Mode | 'init' | 'export' | 'move' | 'demo' | 'completion';
 

@@ -1,16 +1,16 @@
 // Gives a command what the Action gets from its workflow: the inputs. On a workstation, they come from the options, the
 // environment, ansible.cfg, files and password prompts.
 
-import type { FrontEnd } from '../commands/invocation/invoke.js';
-import type { Operator } from '../commands/invocation/io.js';
-import type { Logger } from '../messages/logger.js';
-import { commandNamed, needsHosts } from '../operations/command-properties.js';
-import type { Output } from '../terminal/output.js';
-import { readAnsibleConfig } from '../workstation/ansible-config.js';
-import { listRunsWithGh } from '../workstation/check-runs.js';
-import type { Options } from '../workstation/options.js';
-import { absolutePath } from '../workstation/paths.js';
-import { readSshSettings, type SshSettings } from '../workstation/ssh-settings.js';
+import type { Logger } from '#core/messages/logger.js';
+import { commandNamed, needsHosts } from '#core/operations/command-properties.js';
+import type { FrontEnd } from '#engine/commands/invocation/invoke.js';
+import type { Operator } from '#engine/commands/invocation/io.js';
+import { readAnsibleConfig } from '#workstation/environment/ansible-config.js';
+import { listRunsWithGh } from '#workstation/environment/check-runs.js';
+import type { Options } from '#workstation/environment/options.js';
+import { absolutePath } from '#workstation/environment/paths.js';
+import { readSshSettings, type SshSettings } from '#workstation/environment/ssh-settings.js';
+import type { Output } from '#workstation/terminal/output.js';
 import { resolvePaths } from './inventory-path.js';
 import { readPassword } from './passwords.js';
 

@@ -3,8 +3,8 @@
 // never repeated.
 
 import { join } from 'shlex';
-import { commandNamed } from '../operations/command-properties.js';
-import { type GivenOptions, isRepeatable, type Options, PASSWORD_PROMPTS } from '../workstation/options.js';
+import { commandNamed } from '#core/operations/command-properties.js';
+import { type GivenOptions, isRepeatable, type Options, PASSWORD_PROMPTS } from '#workstation/environment/options.js';
 import { GROUPS } from './command-help.js';
 import { optionsOf, switchNames } from './program.js';
 

@@ -1,7 +1,7 @@
 // Answers to the commands and options that people guess from Ansible, Terraform and kubectl. The parser would suggest
 // the closest spelling instead, which misleads: `demo` for `demote`, and `uncordon` for `cordon`.
 
-import { manualLink } from '../messages/manual.js';
+import { manualLink } from '#core/messages/manual.js';
 
 /** What to do instead of this unknown command or option; null if it is not a known guess. */
 export function hintFor(word: string): string | null {

@@ -1,10 +1,10 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { locate } from '../git/location.js';
-import { UserError } from '../messages/errors.js';
-import type { Logger } from '../messages/logger.js';
-import type { Options } from '../workstation/options.js';
-import { absolutePath, pathToRoot } from '../workstation/paths.js';
+import { locate } from '#adapters/git/location.js';
+import { UserError } from '#core/messages/errors.js';
+import type { Logger } from '#core/messages/logger.js';
+import type { Options } from '#workstation/environment/options.js';
+import { absolutePath, pathToRoot } from '#workstation/environment/paths.js';
 
 /**
  * Converts `--inventory` and `--playbook-dir` to paths from the repository root, and returns the inputs that change.

@@ -1,14 +1,14 @@
 // The entry point of the CLI. It parses the command line, and loads the rest of the program only for a command that
 // needs it, so that the help and a mistyped option are answered quickly.
 
-import { installationDirectory } from '../assets.js';
-import { processLogger } from '../github/logger.js';
-import { loadToolkit, needsToolkit } from '../github/toolkit.js';
-import { releaseFilesUrl } from '../github/urls.js';
-import { messageOf, UserError } from '../messages/errors.js';
-import type { Logger } from '../messages/logger.js';
-import { setManualRoot } from '../messages/manual.js';
-import { setFrontEnd } from '../messages/option-names.js';
+import { processLogger } from '#adapters/github/logger.js';
+import { loadToolkit, needsToolkit } from '#adapters/github/toolkit.js';
+import { releaseFilesUrl } from '#adapters/github/urls.js';
+import { installationDirectory } from '#assets.js';
+import { messageOf, UserError } from '#core/messages/errors.js';
+import type { Logger } from '#core/messages/logger.js';
+import { setManualRoot } from '#core/messages/manual.js';
+import { setFrontEnd } from '#core/messages/option-names.js';
 import { readCommandLine } from './arguments.js';
 import { printCompletionScript } from './completion/script.js';
 import { givenOptions } from './given-options.js';

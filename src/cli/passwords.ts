@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
-import { messageOf, UserError } from '../messages/errors.js';
-import type { Logger } from '../messages/logger.js';
-import { askPassword } from '../terminal/prompt.js';
-import type { AnsibleConfig } from '../workstation/ansible-config.js';
-import type { Options } from '../workstation/options.js';
-import { absolutePath, isFile } from '../workstation/paths.js';
+import { messageOf, UserError } from '#core/messages/errors.js';
+import type { Logger } from '#core/messages/logger.js';
+import type { AnsibleConfig } from '#workstation/environment/ansible-config.js';
+import type { Options } from '#workstation/environment/options.js';
+import { absolutePath, isFile } from '#workstation/environment/paths.js';
+import { askPassword } from '#workstation/terminal/prompt.js';
 
 /** `askKey` and `askSection` name the setting in ansible.cfg that makes Ansible prompt for the password. */
 const KINDS = {

@@ -2,9 +2,9 @@
 // descriptions from action.yml. The tables here add the other options.
 
 import { Command, Help, Option } from 'commander';
-import { asset } from '../assets.js';
-import { manualLink } from '../messages/manual.js';
-import { type CommandProperties, commandNamed } from '../operations/command-properties.js';
+import { asset } from '#assets.js';
+import { manualLink } from '#core/messages/manual.js';
+import { type CommandProperties, commandNamed } from '#core/operations/command-properties.js';
 import { declaredInputs, isSwitch } from './action-inputs.js';
 import { GROUPS, HELP } from './command-help.js';
 import { type CommandName, examplesOf, OVERVIEW } from './examples.js';

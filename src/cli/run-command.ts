@@ -1,10 +1,10 @@
 // Prepares the terminal for a parsed command line, and dispatches to the command.
 
-import { type FrontEnd, invoke } from '../commands/invocation/invoke.js';
-import type { Logger } from '../messages/logger.js';
-import { planToJson } from '../report/formats/plan-json.js';
-import { createOutput, reserveStdout } from '../terminal/output.js';
-import type { GivenOptions, Options } from '../workstation/options.js';
+import type { Logger } from '#core/messages/logger.js';
+import { planToJson } from '#core/report/formats/plan-json.js';
+import { type FrontEnd, invoke } from '#engine/commands/invocation/invoke.js';
+import type { GivenOptions, Options } from '#workstation/environment/options.js';
+import { createOutput, reserveStdout } from '#workstation/terminal/output.js';
 import { runDemo } from './demo.js';
 import { prepareFrontEnd } from './front-end.js';
 
@@ -28,15 +28,15 @@ export async function runCommand(
   const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
   switch (options.mode) {
     case 'init': {
-      const { runInit } = await import('../init/init.js');
+      const { runInit } = await import('#workstation/init/init.js');
       return runInit(options, context, logger);
     }
     case 'export': {
-      const { runExport } = await import('../export/export.js');
+      const { runExport } = await import('#workstation/export/export.js');
       return runExport(options, context, logger);
     }
     case 'move': {
-      const { runMove } = await import('../move/move.js');
+      const { runMove } = await import('#workstation/move/move.js');
       return runMove(options, { ...context, terminal }, given, logger);
     }
     default:

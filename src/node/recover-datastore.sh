@@ -67,8 +67,8 @@ read_at() {
   od -An -v -j "$2" -N "$3" -t "$4" "$1" | tr -d ' \n'
 }
 
-# Prints the parts of a database that hosts/recovery/bbolt.ts checks. The position of the second meta page is the page
-# size of the machine that created the file.
+# Prints the parts of a database that adapters/hosts/recovery/bbolt.ts checks. The position of the second meta page is
+# the page size of the machine that created the file.
 sample_database() {
   for position in 0 4096 8192 16384 32768 65536; do
     # If a running etcd commits between these reads, the header is not that of the page's root, which looks like damage.

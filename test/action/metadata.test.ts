@@ -2,12 +2,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { writeOutputs } from '../../src/github/outputs.js';
-import type { OptionName } from '../../src/messages/option-names.js';
-import { COMMANDS, MODES } from '../../src/operations/command-properties.js';
-import { DEPRECATED_INPUTS } from '../../src/settings/deprecated-inputs.js';
-import { listSecretInputs } from '../../src/settings/secret-inputs.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { writeOutputs } from '#adapters/github/outputs.js';
+import type { OptionName } from '#core/messages/option-names.js';
+import { COMMANDS, MODES } from '#core/operations/command-properties.js';
+import { DEPRECATED_INPUTS } from '#core/settings/deprecated-inputs.js';
+import { listSecretInputs } from '#core/settings/secret-inputs.js';
+import { readSettings } from '#core/settings/settings.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readCommandLine } from '../../src/cli/arguments.js';
-import { UserError } from '../../src/messages/errors.js';
+import { readCommandLine } from '#cli/arguments.js';
+import { UserError } from '#core/messages/errors.js';
 
 test.each<[string, Record<string, string>]>([
   ['-i apply', { mode: 'plan', inventory: 'apply' }],

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { readCommandLine } from '../../src/cli/arguments.js';
-import { printSuggestions } from '../../src/cli/completion/suggestions.js';
-import { createProgram } from '../../src/cli/program.js';
+import { readCommandLine } from '#cli/arguments.js';
+import { printSuggestions } from '#cli/completion/suggestions.js';
+import { createProgram } from '#cli/program.js';
 import { tryCommand } from '../helpers/command.js';
 import { ROOT, Workstation } from '../helpers/workstation.js';
 

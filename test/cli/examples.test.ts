@@ -1,10 +1,10 @@
 import { split } from 'shlex';
 import { expect, test } from 'vitest';
-import { readCommandLine } from '../../src/cli/arguments.js';
-import { createProgram, optionsOf } from '../../src/cli/program.js';
-import { isNetwork } from '../../src/init/workflow/network.js';
-import { commandNamed } from '../../src/operations/command-properties.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { readCommandLine } from '#cli/arguments.js';
+import { createProgram, optionsOf } from '#cli/program.js';
+import { commandNamed } from '#core/operations/command-properties.js';
+import { readSettings } from '#core/settings/settings.js';
+import { isNetwork } from '#workstation/init/workflow/network.js';
 
 const commands = createProgram(() => {}).commands.filter((command) => command.name() !== 'auto');
 

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readCommandLine } from '../../src/cli/arguments.js';
-import { givenOptions } from '../../src/cli/given-options.js';
+import { readCommandLine } from '#cli/arguments.js';
+import { givenOptions } from '#cli/given-options.js';
 import { adopted, INVENTORY, MOVE } from '../commands/five-hosts.js';
 import { commandBlocks, pastedWords } from '../helpers/paste.js';
 import { powerOff } from '../model/events.js';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { readCommandLine } from '../../src/cli/arguments.js';
+import { readCommandLine } from '#cli/arguments.js';
 
 function printedBy(line: string): string {
   const write = vi.spyOn(process.stdout, 'write').mockClear().mockReturnValue(true);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ClusterStep } from '../../src/cluster/options.js';
-import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
-import { known } from '../../src/state/observed/known.js';
+import type { ClusterStep } from '#adapters/kubernetes/options.js';
+import { failed, OK, type StepResult } from '#core/operations/step-result.js';
+import { known } from '#core/state/observed/known.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2, until } from './fake-cluster.js';
 
 const timedOut = (text: string) => ({ ...failed(expect.stringContaining(text)), hasTimedOut: true });

@@ -1,9 +1,9 @@
 import { vi } from 'vitest';
-import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
-import { DEFAULT_TIMEOUT_SECONDS, type Kubectl, type KubectlResult } from '../../src/cluster/kubectl/kubectl.js';
-import type { ClusterOptions } from '../../src/cluster/options.js';
-import type { Host } from '../../src/fleet/fleet.js';
-import { watchForSleep } from '../../src/system/running-time.js';
+import { type ClusterApi, createClusterApi } from '#adapters/kubernetes/cluster.js';
+import { DEFAULT_TIMEOUT_SECONDS, type Kubectl, type KubectlResult } from '#adapters/kubernetes/kubectl/kubectl.js';
+import type { ClusterOptions } from '#adapters/kubernetes/options.js';
+import { watchForSleep } from '#adapters/os/running-time.js';
+import type { Host } from '#core/fleet/fleet.js';
 import { MemoryCluster } from '../helpers/kubectl.js';
 
 export const IDENTITY = '5f0c7a3e-0000-4000-8000-c0ffee000001';

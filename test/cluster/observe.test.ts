@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { PLAIN_NODE } from '../../src/state/observed/cluster.js';
-import { known, valueOr } from '../../src/state/observed/known.js';
+import { PLAIN_NODE } from '#core/state/observed/cluster.js';
+import { known, valueOr } from '#core/state/observed/known.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2 } from './fake-cluster.js';
 
 const RECORD = { commit: 'a'.repeat(40), repository: 'o/fleet' };

@@ -1,11 +1,11 @@
 import { rm } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as clusterModule from '../../src/cluster/cluster.js';
-import * as hostsModule from '../../src/hosts/hosts.js';
-import type { Step } from '../../src/operations/step.js';
-import { makePlan } from '../../src/plan/make-plan.js';
-import * as executeModule from '../../src/reconcile/executor/execute.js';
-import { unknown } from '../../src/state/observed/known.js';
+import * as hostsModule from '#adapters/hosts/hosts.js';
+import * as clusterModule from '#adapters/kubernetes/cluster.js';
+import type { Step } from '#core/operations/step.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { unknown } from '#core/state/observed/known.js';
+import * as executeModule from '#engine/reconcile/executor/execute.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { runHere } from '../helpers/run-here.js';
 import { temporaryFolder } from '../helpers/temporary.js';

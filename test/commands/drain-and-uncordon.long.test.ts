@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { loginFailure } from '../../src/hosts/ssh/failures.js';
+import { loginFailure } from '#adapters/hosts/ssh/failures.js';
 import { Session } from '../docs/session.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { VERSION } from '../model/clients.js';

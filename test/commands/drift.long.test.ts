@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
-import * as confirmModule from '../../src/reconcile/drift/confirm-drift.js';
-import type { NodeObservation } from '../../src/state/observed/cluster.js';
-import { known, unknown, valueOr } from '../../src/state/observed/known.js';
-import type { Observation } from '../../src/state/observed/observation.js';
-import { NO_WORKLOADS } from '../../src/state/pods/workloads.js';
+import type { NodeObservation } from '#core/state/observed/cluster.js';
+import { known, unknown, valueOr } from '#core/state/observed/known.js';
+import type { Observation } from '#core/state/observed/observation.js';
+import { NO_WORKLOADS } from '#core/state/pods/workloads.js';
+import * as confirmModule from '#engine/reconcile/drift/confirm-drift.js';
 import type { Session } from '../docs/session.js';
 import { crashLoop, powerOff, stop } from '../model/events.js';
 import { quiesce, withMachine } from '../model/fleet.js';

@@ -3,9 +3,9 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { HELP } from '../../src/cli/command-help.js';
-import * as ansible from '../../src/export/ansible.js';
-import { parseListing } from '../../src/export/listing.js';
+import { HELP } from '#cli/command-help.js';
+import * as ansible from '#workstation/export/ansible.js';
+import { parseListing } from '#workstation/export/listing.js';
 import { expectRunning, minis, Operator } from '../docs/samples/operator.js';
 import { mergeGroupEvent } from '../helpers/events.js';
 import { loseDatastore, powerOff, stop } from '../model/events.js';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { observeWorkloads } from '../../src/cluster/pods/workloads.js';
+import { observeWorkloads } from '#adapters/kubernetes/pods/workloads.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { putDnsDeployment, putDnsPod, putPod, waiting } from '../cluster/objects.js';
 import { powerOff } from '../model/events.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readEvent } from '../../src/github/events.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { readEvent } from '#adapters/github/events.js';
+import { readSettings } from '#core/settings/settings.js';
 import { powerOff } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';
 import { adopted, flat, MOVE } from './five-hosts.js';

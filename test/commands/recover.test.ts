@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { readEvent } from '../../src/github/events.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { readEvent } from '#adapters/github/events.js';
+import { readSettings } from '#core/settings/settings.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { runHere } from '../helpers/run-here.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import * as clusterModule from '../../src/cluster/cluster.js';
-import { parseCriticalFlags } from '../../src/fleet/critical-flags.js';
-import { known } from '../../src/state/observed/known.js';
+import * as clusterModule from '#adapters/kubernetes/cluster.js';
+import { parseCriticalFlags } from '#core/fleet/critical-flags.js';
+import { known } from '#core/state/observed/known.js';
 import { adopted as adoptedExample, MACS } from '../docs/samples/samples.js';
 import type { Session } from '../docs/session.js';
 import { loseDatastore, playbook, powerOff, stop, wipe } from '../model/events.js';

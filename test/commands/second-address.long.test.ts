@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import * as hostsModule from '../../src/hosts/hosts.js';
+import * as hostsModule from '#adapters/hosts/hosts.js';
 import { ENABLED, repositoryWith } from '../helpers/repository-session.js';
 import { beforeAdoption, powerOff } from '../model/events.js';
 import { withNode } from '../model/fleet.js';

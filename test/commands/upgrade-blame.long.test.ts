@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import * as hostsModule from '../../src/hosts/hosts.js';
-import { known } from '../../src/state/observed/known.js';
+import * as hostsModule from '#adapters/hosts/hosts.js';
+import { known } from '#core/state/observed/known.js';
 import type { Job, JobOptions } from '../docs/on-github.js';
 import { withMachine } from '../model/fleet.js';
 import {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { versionEdits } from '../../src/fleet/diff/version-edits.js';
-import { checkUpgradePath, exposuresByRole } from '../../src/fleet/upgrade/upgrade-path.js';
-import { checkCgroups, checkKnownIssues } from '../../src/preflight/upgrade/known-issues.js';
-import { known, unknown } from '../../src/state/observed/known.js';
+import { versionEdits } from '#core/fleet/diff/version-edits.js';
+import { checkUpgradePath, exposuresByRole } from '#core/fleet/upgrade/upgrade-path.js';
+import { checkCgroups, checkKnownIssues } from '#core/preflight/upgrade/known-issues.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { MaintainedFleet, withVersions } from '../model/maintenance.js';
 

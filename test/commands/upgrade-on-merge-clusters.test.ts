@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import * as clusterModule from '../../src/cluster/cluster.js';
-import * as hostsModule from '../../src/hosts/hosts.js';
+import * as hostsModule from '#adapters/hosts/hosts.js';
+import * as clusterModule from '#adapters/kubernetes/cluster.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { runHere } from '../helpers/run-here.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as clusterModule from '../../src/cluster/cluster.js';
-import { probeCluster } from '../../src/cluster/preflight.js';
+import * as clusterModule from '#adapters/kubernetes/cluster.js';
+import { probeCluster } from '#adapters/kubernetes/preflight.js';
 import { type Job, OnGitHub } from '../docs/on-github.js';
 import { exampleHosts, INVENTORY, MAC_INVENTORY } from '../docs/samples/samples.js';
 import { Session } from '../docs/session.js';

@@ -10,8 +10,8 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { inventories, PASSWORD } from './inventories.mjs';
 
-const { CommitReader } = await import('../../src/inventory/commit-reader.ts');
-const { Inventory } = await import('../../src/inventory/inventory.ts');
+const { CommitReader } = await import('#core/inventory/commit-reader.js');
+const { Inventory } = await import('#core/inventory/inventory.js');
 const [count = 200, seed = 1] = process.argv.slice(2).map(Number);
 
 /** Groups with their ordered hosts, and each host's variables, in the format of read_with_ansible.py. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { readCommandLine } from '../../src/cli/arguments.js';
-import { explainHost } from '../../src/fleet/explain.js';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { deprecationNotices } from '../../src/settings/deprecated-inputs.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { readCommandLine } from '#cli/arguments.js';
+import { explainHost } from '#core/fleet/explain.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { deprecationNotices } from '#core/settings/deprecated-inputs.js';
+import { readSettings } from '#core/settings/settings.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { sketchFleet, sketchInventory, type Variables } from '../helpers/inventory.js';
 

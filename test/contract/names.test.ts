@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { readCommandLine } from '../../src/cli/arguments.js';
-import { CHANGE_KINDS } from '../../src/fleet/diff/change.js';
-import { isReadVariable, VERSION_VARIABLES } from '../../src/fleet/variables.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { readCommandLine } from '#cli/arguments.js';
+import { CHANGE_KINDS } from '#core/fleet/diff/change.js';
+import { isReadVariable, VERSION_VARIABLES } from '#core/fleet/variables.js';
+import { readSettings } from '#core/settings/settings.js';
 import { RELEASES } from './releases.js';
 
 const root = new URL('../../', import.meta.url);

@@ -78,7 +78,7 @@ function run(scenario) {
 
 /** The first release had no command line, and documented everything in its README. */
 function names() {
-  const steps = read('src/operations/step.ts', 'src/plan/step.ts');
+  const steps = read('src/core/operations/step.ts', 'src/operations/step.ts', 'src/plan/step.ts');
   if (isFirstRelease) {
     const warnings = matches(/^\*\*Warnings.*/m.exec(read('README.md'))[0].replaceAll(/\(.*?\)/g, ''), /`([a-z-]+)`/g);
     const codes = [
@@ -107,9 +107,15 @@ function names() {
 }
 
 const { inputs, outputs } = parse(read('action.yml'));
-const settings = read('src/settings/settings.ts', 'src/settings.ts');
+const settings = read('src/core/settings/settings.ts', 'src/settings/settings.ts', 'src/settings.ts');
 const constants =
-  settings + read('src/operations/command-properties.ts', 'src/settings/settings.ts', 'src/settings.ts');
+  settings +
+  read(
+    'src/core/operations/command-properties.ts',
+    'src/operations/command-properties.ts',
+    'src/settings/settings.ts',
+    'src/settings.ts',
+  );
 // The values of a choice are literals, the name of a constant, or both.
 const choices = [...settings.matchAll(/choice\('([a-z-]+)', (\[.*?\]|\w+)/gs)].map(([, name, values]) => [
   name,
@@ -128,9 +134,15 @@ const contract = {
     ...matches(variableTables, /^\| `(\w+)` \| (?:all|any|cluster|host) /gm).map((name) =>
       /^(?:github_runner|fleet_role)_/.test(name) ? name : PREFIX + name,
     ),
-    ...matches(read('src/fleet/variables.ts'), /'((?:ansible|k3s|api|apiserver|extra|server_config)_\w+)'/g),
+    ...matches(
+      read('src/core/fleet/variables.ts', 'src/fleet/variables.ts'),
+      /'((?:ansible|k3s|api|apiserver|extra|server_config)_\w+)'/g,
+    ),
   ],
-  changeKinds: literals(read('src/fleet/diff/change.ts', 'src/fleet/change.ts'), 'CHANGE_KINDS ='),
+  changeKinds: literals(
+    read('src/core/fleet/diff/change.ts', 'src/fleet/diff/change.ts', 'src/fleet/change.ts'),
+    'CHANGE_KINDS =',
+  ),
   ...names(),
 };
 const write = (extension, text) =>

@@ -1,7 +1,7 @@
 // What the demo prints.
 
 import { styleText } from 'node:util';
-import { wrap } from '../../src/report/formats/paragraph.js';
+import { wrap } from '#core/report/formats/paragraph.js';
 import type { CheckRun } from '../helpers/github-server.js';
 import { isHealthy, k3sOf, machineOf, type State, votersOf } from '../model/fleet.js';
 

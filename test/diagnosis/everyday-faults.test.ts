@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { known, unknown } from '../../src/state/observed/known.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import { withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
 import { runOnModel, statusOnModel, withHost } from '../model/support.js';

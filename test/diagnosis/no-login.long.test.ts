@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { hostKeyFailure, loginFailure } from '../../src/hosts/ssh/failures.js';
-import type { Unreachable } from '../../src/state/observed/host.js';
-import type { Observation } from '../../src/state/observed/observation.js';
+import { hostKeyFailure, loginFailure } from '#adapters/hosts/ssh/failures.js';
+import type { Unreachable } from '#core/state/observed/host.js';
+import type { Observation } from '#core/state/observed/observation.js';
 import { OnGitHub } from '../docs/on-github.js';
 import { adopted, MACS, unadopted } from '../docs/samples/samples.js';
 import { markdownOf } from '../helpers/check-text.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unknown } from '../../src/state/observed/known.js';
+import { unknown } from '#core/state/observed/known.js';
 import { crashLoop } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';
 import { runOnModel, withHost } from '../model/support.js';

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { MODES } from '../../src/operations/command-properties.js';
+import { MODES } from '#core/operations/command-properties.js';
 import { read, root } from './markdown.js';
 
 // Checks the maintainers' pages against the code.
@@ -24,7 +24,7 @@ test('the architecture page maps every command to files that exist', () => {
   const page = read('docs/development/architecture.md');
   const paths = [...page.matchAll(/`(\w+\/[\w./-]*)`/g)].map(([, path = '']) => path);
   expect(paths.filter((path) => !existsSync(join(root, 'src', path)) && !existsSync(join(root, path)))).toEqual([]);
-  const mapped = [...page.matchAll(/^\| `([a-z-]+)` \| `commands\/\1\.ts` \|/gm)].map(([, name]) => name);
+  const mapped = [...page.matchAll(/^\| `([a-z-]+)` \| `engine\/commands\/\1\.ts` \|/gm)].map(([, name]) => name);
   expect(mapped.toSorted()).toEqual(MODES.toSorted());
 });
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import * as gitModule from '../../src/git/git.js';
+import * as gitModule from '#adapters/git/git.js';
 
 // Starting git from a test worker costs more than most of a simulated run. Commits have fixed dates, so many sessions
 // have equal repositories, and real git needs to answer each question about them only once.

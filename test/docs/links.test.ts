@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { TOOLS } from '../../src/fleet/tools/tools.js';
+import { TOOLS } from '#core/fleet/tools/tools.js';
 import { RELEASES } from '../contract/releases.js';
 import { anchorsOf, read, root } from './markdown.js';
 

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { context } from '@actions/github';
 import { expect, onTestFinished, vi } from 'vitest';
-import { runAction } from '../../src/action/main.js';
-import * as cliModule from '../../src/cli/main.js';
-import * as clientModule from '../../src/github/client.js';
-import { known } from '../../src/state/observed/known.js';
+import { runAction } from '#action/main.js';
+import * as clientModule from '#adapters/github/client.js';
+import * as cliModule from '#cli/main.js';
+import { known } from '#core/state/observed/known.js';
 import {
   type ActionEvent,
   environmentOf,
@@ -30,7 +30,7 @@ import type { Session } from './session.js';
 
 const { connectGitHub } = clientModule;
 const { clients } = Simulation.prototype;
-const inputsFor = inputsOf(read('src/init/workflow/workflow.yml'));
+const inputsFor = inputsOf(read('src/workstation/init/workflow/workflow.yml'));
 
 export interface JobOptions extends Hooks {
   /** The job runs in a pod on this node. */

@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
-import { createProgram } from '../../src/cli/program.js';
+import { createProgram } from '#cli/program.js';
 import { read, root } from './markdown.js';
 import { zshHazards } from './zsh-hazards.js';
 

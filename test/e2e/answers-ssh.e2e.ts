@@ -1,9 +1,9 @@
 import { rm } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { HostConnection } from '../../src/fleet/fleet.js';
-import { createConnector } from '../../src/hosts/ssh/connection.js';
-import type { ConnectorOptions } from '../../src/hosts/ssh/options.js';
-import { readPrivateKeys } from '../../src/hosts/ssh/private-key.js';
+import { createConnector } from '#adapters/hosts/ssh/connection.js';
+import type { ConnectorOptions } from '#adapters/hosts/ssh/options.js';
+import { readPrivateKeys } from '#adapters/hosts/ssh/private-key.js';
+import type { HostConnection } from '#core/fleet/fleet.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { freePort, Sshd, silentHost } from '../helpers/sshd.js';
 import { temporaryFolder } from '../helpers/temporary.js';

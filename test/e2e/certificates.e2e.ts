@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import type { ClusterStatus } from '../../src/status/status-json.js';
+import type { ClusterStatus } from '#core/status/status-json.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
-import { kubectlOn } from '../../src/cluster/kubectl/kubectl.js';
-import type { ClusterStep } from '../../src/cluster/options.js';
-import type { Host } from '../../src/fleet/fleet.js';
-import type { Connection } from '../../src/hosts/ssh/connection.js';
-import type { StepResult } from '../../src/operations/step-result.js';
-import { valueOr } from '../../src/state/observed/known.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import { type ClusterApi, createClusterApi } from '#adapters/kubernetes/cluster.js';
+import { kubectlOn } from '#adapters/kubernetes/kubectl/kubectl.js';
+import type { ClusterStep } from '#adapters/kubernetes/options.js';
+import type { Host } from '#core/fleet/fleet.js';
+import type { StepResult } from '#core/operations/step-result.js';
+import { valueOr } from '#core/state/observed/known.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
 

@@ -1,10 +1,10 @@
-import type { Host, Role } from '../../src/fleet/fleet.js';
-import { compose } from '../../src/hosts/compose/runtime.js';
-import { asFailure } from '../../src/hosts/remote/command.js';
-import type { ConnectedHost } from '../../src/hosts/runtime.js';
-import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
-import type { HostAction } from '../../src/operations/step.js';
-import type { ReachedHost } from '../../src/state/observed/host.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
+import { asFailure } from '#adapters/hosts/remote/command.js';
+import type { ConnectedHost } from '#adapters/hosts/runtime.js';
+import type { Connection, Connector } from '#adapters/hosts/ssh/connection.js';
+import type { Host, Role } from '#core/fleet/fleet.js';
+import type { HostAction } from '#core/operations/step.js';
+import type { ReachedHost } from '#core/state/observed/host.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { checkProject } from '../../src/hosts/compose/manifests.js';
-import type { Connector } from '../../src/hosts/ssh/connection.js';
-import type { HostAction } from '../../src/operations/step.js';
+import { checkProject } from '#adapters/hosts/compose/manifests.js';
+import type { Connector } from '#adapters/hosts/ssh/connection.js';
+import type { HostAction } from '#core/operations/step.js';
 import { createFleet, type Fleet, type FleetOptions } from '../test-fleet/fleet.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
 import { DOMAIN, file } from '../test-fleet/tools/tool.js';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { type Connector, createConnector } from '../../src/hosts/ssh/connection.js';
+import { type Connector, createConnector } from '#adapters/hosts/ssh/connection.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 

@@ -1,12 +1,12 @@
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
-import { kubectlOn } from '../../src/cluster/kubectl/kubectl.js';
-import type { ClusterOptions } from '../../src/cluster/options.js';
-import type { Host } from '../../src/fleet/fleet.js';
-import type { Connection } from '../../src/hosts/ssh/connection.js';
-import { failed, OK } from '../../src/operations/step-result.js';
-import { checkWorkloads } from '../../src/preflight/pods/workloads.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import { type ClusterApi, createClusterApi } from '#adapters/kubernetes/cluster.js';
+import { kubectlOn } from '#adapters/kubernetes/kubectl/kubectl.js';
+import type { ClusterOptions } from '#adapters/kubernetes/options.js';
+import type { Host } from '#core/fleet/fleet.js';
+import { failed, OK } from '#core/operations/step-result.js';
+import { checkWorkloads } from '#core/preflight/pods/workloads.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import {
   busyRunner,

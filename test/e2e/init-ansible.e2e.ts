@@ -2,7 +2,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { OWN_ADDRESS } from '../../src/fleet/tools/collection-settings.js';
+import { OWN_ADDRESS } from '#core/fleet/tools/collection-settings.js';
 import { exportIn } from '../export/run.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';

@@ -2,7 +2,7 @@ import { readFile, stat, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { WORKFLOW_PATH } from '../../src/init/workflow/render-workflow.js';
+import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { createAgeKey } from '../helpers/sops.js';
 import { ROOT, unwrapped, Workstation } from '../helpers/workstation.js';

@@ -1,8 +1,8 @@
 import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import { generateKey } from '../../src/init/access/workflow-key.js';
-import { WORKFLOW_PATH } from '../../src/init/workflow/render-workflow.js';
+import { generateKey } from '#workstation/init/access/workflow-key.js';
+import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { ACTION, GitHubAccount, TOKEN } from '../helpers/github-account.js';

@@ -1,7 +1,7 @@
 import { split } from 'shlex';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import type { FixCommand } from '../../src/operations/remedy.js';
-import type { ClusterStatus } from '../../src/status/status-json.js';
+import type { FixCommand } from '#core/operations/remedy.js';
+import type { ClusterStatus } from '#core/status/status-json.js';
 import { docker } from '../helpers/docker.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { unwrapped, Workstation } from '../helpers/workstation.js';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { TOOLS } from '../../src/fleet/tools/tools.js';
+import { TOOLS } from '#core/fleet/tools/tools.js';
 import type { ActionResult } from '../helpers/action.js';
 import type { Fleet, Roles, ToolName } from '../test-fleet/fleet.js';
 

@@ -1,5 +1,5 @@
 import { beforeAll, expect, inject, onTestFinished, test } from 'vitest';
-import type { CheckCode, CheckOutcome } from '../../src/preflight/check.js';
+import type { CheckCode, CheckOutcome } from '#core/preflight/check.js';
 import type { ActionResult } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';

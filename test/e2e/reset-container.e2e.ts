@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { changeDatastore } from '../../src/hosts/compose/recovery.js';
+import { changeDatastore } from '#adapters/hosts/compose/recovery.js';
 import { standInImage } from '../helpers/stand-in.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 

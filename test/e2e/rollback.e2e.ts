@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, inject, vi } from 'vitest';
-import type { Step } from '../../src/operations/step.js';
+import type { Step } from '#core/operations/step.js';
 import { runHere } from '../helpers/run-here.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
 import { expectInService } from './in-service.js';
@@ -9,8 +9,8 @@ import { expectResult, SERVER_START, stages } from './scenario.js';
 // A promotion that fails at each of its steps. The executor runs in this process, so that a step can be made to fail.
 
 const fault = vi.hoisted(() => ({ step: '' }));
-vi.mock('../../src/reconcile/executor/execute.js', async (importOriginal) => {
-  const { applyCluster } = await importOriginal<typeof import('../../src/reconcile/executor/execute.js')>();
+vi.mock('#engine/reconcile/executor/execute.js', async (importOriginal) => {
+  const { applyCluster } = await importOriginal<typeof import('#engine/reconcile/executor/execute.js')>();
   const failsOnce = (step: Partial<Step>) => {
     if ([step.action, 'role' in step ? step.role : []].flat().join(' ') !== fault.step) return null;
     fault.step = '';

@@ -3,11 +3,11 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { HostConnection, SshOption } from '../../src/fleet/fleet.js';
-import { type Connection, type Connector, createConnector } from '../../src/hosts/ssh/connection.js';
-import type { ConnectorOptions } from '../../src/hosts/ssh/options.js';
-import { readPrivateKeys } from '../../src/hosts/ssh/private-key.js';
-import { frame } from '../../src/hosts/ssh/script-frame.js';
+import { type Connection, type Connector, createConnector } from '#adapters/hosts/ssh/connection.js';
+import type { ConnectorOptions } from '#adapters/hosts/ssh/options.js';
+import { readPrivateKeys } from '#adapters/hosts/ssh/private-key.js';
+import { frame } from '#adapters/hosts/ssh/script-frame.js';
+import type { HostConnection, SshOption } from '#core/fleet/fleet.js';
 import { command, tryCommand, until } from '../helpers/command.js';
 import { freePort, Sshd, silentHost } from '../helpers/sshd.js';
 import { TestUser } from '../helpers/test-user.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import type { ClusterStatus } from '../../src/status/status-json.js';
+import type { ClusterStatus } from '#core/status/status-json.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
 import { CONTAINERS, fileTimes, instances, runInNode } from './host-state.js';

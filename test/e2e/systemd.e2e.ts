@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, inject, test } from 'vitest';
-import type { Host, Role } from '../../src/fleet/fleet.js';
-import { Inspections } from '../../src/hosts/inspections.js';
-import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
-import { systemd } from '../../src/hosts/systemd/runtime.js';
-import type { HostAction } from '../../src/operations/step.js';
-import type { ReachedHost } from '../../src/state/observed/host.js';
+import { Inspections } from '#adapters/hosts/inspections.js';
+import type { Connection, Connector } from '#adapters/hosts/ssh/connection.js';
+import { systemd } from '#adapters/hosts/systemd/runtime.js';
+import type { Host, Role } from '#core/fleet/fleet.js';
+import type { HostAction } from '#core/operations/step.js';
+import type { ReachedHost } from '#core/state/observed/host.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { DOMAIN } from '../test-fleet/tools/tool.js';
 import { connectorFor } from './connect.js';

@@ -1,11 +1,11 @@
 // Kills the upgrade of one systemd host before each of its changes, then has systemd start both units.
 
 import { afterAll, beforeAll, expect, inject, test } from 'vitest';
-import type { Host } from '../../src/fleet/fleet.js';
-import { asFailure } from '../../src/hosts/remote/command.js';
-import type { Connection } from '../../src/hosts/ssh/connection.js';
-import { systemd } from '../../src/hosts/systemd/runtime.js';
-import type { ReachedHost } from '../../src/state/observed/host.js';
+import { asFailure } from '#adapters/hosts/remote/command.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import { systemd } from '#adapters/hosts/systemd/runtime.js';
+import type { Host } from '#core/fleet/fleet.js';
+import type { ReachedHost } from '#core/state/observed/host.js';
 import { sketchFleet } from '../helpers/inventory.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';

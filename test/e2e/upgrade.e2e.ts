@@ -1,6 +1,6 @@
 // Starts from what each release leaves behind. The current bundle upgrades it, moves a server and turns the controller off.
 import { expect, inject, test } from 'vitest';
-import { asset } from '../../src/assets.js';
+import { asset } from '#assets.js';
 import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { adopt, type Runtime } from '../upgrade/adopt.js';

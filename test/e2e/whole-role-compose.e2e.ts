@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import { stringify } from 'yaml';
-import { compose } from '../../src/hosts/compose/runtime.js';
-import type { ConnectedHost, PrepareStep } from '../../src/hosts/runtime.js';
-import type { Connector } from '../../src/hosts/ssh/connection.js';
-import { known } from '../../src/state/observed/known.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
+import type { ConnectedHost, PrepareStep } from '#adapters/hosts/runtime.js';
+import type { Connector } from '#adapters/hosts/ssh/connection.js';
+import { known } from '#core/state/observed/known.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
 import { ComposeHost } from './compose-host.js';

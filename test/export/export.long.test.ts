@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import * as ansible from '../../src/export/ansible.js';
-import { parseListing } from '../../src/export/listing.js';
+import * as ansible from '#workstation/export/ansible.js';
+import { parseListing } from '#workstation/export/listing.js';
 import { flat, INVENTORY } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
 import type { Files } from '../helpers/edits.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contribution, formatExport, parseListing } from '../../src/export/listing.js';
+import { contribution, formatExport, parseListing } from '#workstation/export/listing.js';
 
 const listingOf = (json: object) => parseListing(JSON.stringify(json));
 const exportOf = (listing) => JSON.parse(formatExport(listing, 'checksum'));

@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
-import { runExport } from '../../src/export/export.js';
-import { processLogger } from '../../src/github/logger.js';
+import { processLogger } from '#adapters/github/logger.js';
+import { runExport } from '#workstation/export/export.js';
 
 /** Exports the inventory of a working tree, and returns the output on one line. */
 export async function exportIn(repository: string, inputs: Record<string, string> = {}): Promise<string> {

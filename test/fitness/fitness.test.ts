@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { assessFitness, type Fitness, suggestSwap } from '../../src/fitness/fitness.js';
-import { parsePublishedFitness } from '../../src/fitness/published.js';
-import { withFitnessWarnings } from '../../src/report/sections/fitness.js';
+import { assessFitness, type Fitness, suggestSwap } from '#core/etcd-fitness/fitness.js';
+import { parsePublishedFitness } from '#core/etcd-fitness/published.js';
+import { withFitnessWarnings } from '#core/report/sections/fitness.js';
 
 const DISK = 'etcd_disk_wal_fsync_duration_seconds';
 const COMMIT = 'etcd_disk_backend_commit_duration_seconds';

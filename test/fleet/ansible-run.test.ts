@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readAnsibleRun } from '../../src/fleet/tools/ansible-run.js';
+import { readAnsibleRun } from '#core/fleet/tools/ansible-run.js';
 
 test.each([
   ['vars: { k3s_state: restarted }', true],

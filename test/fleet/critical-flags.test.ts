@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseServerArgs } from '../../src/cluster/nodes/node-table.js';
-import { listDifferences, parseCriticalFlags } from '../../src/fleet/critical-flags.js';
+import { parseServerArgs } from '#adapters/kubernetes/nodes/node-table.js';
+import { listDifferences, parseCriticalFlags } from '#core/fleet/critical-flags.js';
 
 const flagsOf = (args: string) => parseCriticalFlags(args.split(' '));
 

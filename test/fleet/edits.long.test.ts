@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { buildDocument } from '../../src/report/document.js';
-import { toTerminal } from '../../src/report/formats/terminal.js';
+import { buildDocument } from '#core/report/document.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
 import { expectPlan, withEdit } from '../helpers/edits.js';
 import { runHere } from '../helpers/run-here.js';
 import { EDITS } from './cases/edits.js';

@@ -1,9 +1,9 @@
 import { Vault } from 'ansible-vault';
 import { expect, test } from 'vitest';
-import { compareClusters } from '../../src/fleet/diff/compare-clusters.js';
-import { type Explanation, explainHost } from '../../src/fleet/explain.js';
-import type { Cluster } from '../../src/fleet/fleet.js';
-import { readFleet } from '../../src/fleet/read-fleet.js';
+import { compareClusters } from '#core/fleet/diff/compare-clusters.js';
+import { type Explanation, explainHost } from '#core/fleet/explain.js';
+import type { Cluster } from '#core/fleet/fleet.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 
 const PASSWORD = 'correct horse';

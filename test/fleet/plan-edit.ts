@@ -1,9 +1,9 @@
-import type { Repository } from '../../src/git/repository.js';
-import { readFleets } from '../../src/loading/read-fleets.js';
-import { selectCommits } from '../../src/loading/select-commits.js';
-import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { readSettings } from '../../src/settings/settings.js';
+import type { Repository } from '#adapters/git/repository.js';
+import { planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { readSettings } from '#core/settings/settings.js';
+import { readFleets } from '#engine/revisions/read-fleets.js';
+import { selectCommits } from '#engine/revisions/select-commits.js';
 import { commitOf } from '../helpers/commit-files.js';
 import type { Files } from '../helpers/edits.js';
 import { INTENT } from '../model/requests.js';

@@ -13,15 +13,15 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { FetchError } from '../../src/git/fetch.js';
-import { locate } from '../../src/git/location.js';
+import { FetchError } from '#adapters/git/fetch.js';
+import { locate } from '#adapters/git/location.js';
 import {
   CommitError,
   type CommitFiles,
   FILE_LIMIT,
   openRepository,
   type Repository,
-} from '../../src/git/repository.js';
+} from '#adapters/git/repository.js';
 import { type GitRepository, GitServer } from '../helpers/git-server.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { closeAbandonedCheckRun, type OpenCheckRun } from '../../src/github/abandoned-check-run.js';
-import { CheckRun, type CheckRunOutput, type FinalReport } from '../../src/github/check-run.js';
-import { connectGitHub } from '../../src/github/client.js';
-import type { Annotation } from '../../src/report/formats/annotations.js';
+import { closeAbandonedCheckRun, type OpenCheckRun } from '#adapters/github/abandoned-check-run.js';
+import { CheckRun, type CheckRunOutput, type FinalReport } from '#adapters/github/check-run.js';
+import { connectGitHub } from '#adapters/github/client.js';
+import type { Annotation } from '#core/report/formats/annotations.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { connectGitHub } from '../../src/github/client.js';
-import { type DriftIssueOptions, reviewDriftIssues, syncDriftIssue } from '../../src/github/drift-issue.js';
+import { connectGitHub } from '#adapters/github/client.js';
+import { type DriftIssueOptions, reviewDriftIssues, syncDriftIssue } from '#adapters/github/drift-issue.js';
 import { GitHubServer, type Issue } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 

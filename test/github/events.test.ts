@@ -6,9 +6,9 @@ import {
   type EventInputs,
   type Payload,
   readEvent,
-} from '../../src/github/events.js';
-import { runUrl } from '../../src/github/urls.js';
-import { UserError } from '../../src/messages/errors.js';
+} from '#adapters/github/events.js';
+import { runUrl } from '#adapters/github/urls.js';
+import { UserError } from '#core/messages/errors.js';
 import {
   type ActionEvent,
   environmentOf,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findMergeEffect } from '../../src/github/merge-effect.js';
-import { renderNightly, renderWorkflow } from '../../src/init/workflow/render-workflow.js';
-import { DEFAULT_NAMES } from '../../src/init/workflow/workflow-names.js';
+import { findMergeEffect } from '#adapters/github/merge-effect.js';
+import { renderNightly, renderWorkflow } from '#workstation/init/workflow/render-workflow.js';
+import { DEFAULT_NAMES } from '#workstation/init/workflow/workflow-names.js';
 import { commitOf } from '../helpers/commit-files.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
 

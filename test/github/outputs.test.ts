@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { runnerLogger, terminalLogger } from '../../src/github/logger.js';
-import { annotateLines, type Outputs, writeJobSummary, writeOutputs } from '../../src/github/outputs.js';
-import type { Annotation } from '../../src/report/formats/annotations.js';
-import { planToJson } from '../../src/report/formats/plan-json.js';
+import { runnerLogger, terminalLogger } from '#adapters/github/logger.js';
+import { annotateLines, type Outputs, writeJobSummary, writeOutputs } from '#adapters/github/outputs.js';
+import type { Annotation } from '#core/report/formats/annotations.js';
+import { planToJson } from '#core/report/formats/plan-json.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { connectGitHub } from '../../src/github/client.js';
-import { syncPlanComment } from '../../src/github/plan-comment.js';
+import { connectGitHub } from '#adapters/github/client.js';
+import { syncPlanComment } from '#adapters/github/plan-comment.js';
 import { pullRequestEvent } from '../helpers/events.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { CheckRun } from '../../src/github/check-run.js';
-import { connectGitHub } from '../../src/github/client.js';
+import { CheckRun } from '#adapters/github/check-run.js';
+import { connectGitHub } from '#adapters/github/client.js';
 import {
   checkRunOutput,
   type Destinations,
   publishFailure,
   publishReport,
   publishSkipped,
-} from '../../src/github/publish.js';
-import type { RunReport } from '../../src/report/run-report.js';
+} from '#adapters/github/publish.js';
+import type { RunReport } from '#core/report/run-report.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { passesFilter } from '../../src/github/push-filter.js';
+import { passesFilter } from '#adapters/github/push-filter.js';
 
 test.each([
   [['hosts.yml'], 'hosts.yml', true],

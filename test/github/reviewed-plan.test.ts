@@ -1,8 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { createCheckRunReader } from '../../src/github/check-run.js';
-import { connectGitHub } from '../../src/github/client.js';
-import { findReview } from '../../src/github/reviewed-plan.js';
-import * as waitModule from '../../src/system/wait.js';
+import { createCheckRunReader } from '#adapters/github/check-run.js';
+import { connectGitHub } from '#adapters/github/client.js';
+import { findReview } from '#adapters/github/reviewed-plan.js';
+import * as waitModule from '#adapters/os/wait.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 

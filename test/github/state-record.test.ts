@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { checkRunId, readEarlierRuns } from '../../src/github/earlier-runs.js';
-import { formatStateRecords, isRecordOf, parseStateRecords, withHostNames } from '../../src/github/state-record.js';
-import { known, unknown } from '../../src/state/observed/known.js';
-import { listMarked } from '../../src/state/state-record.js';
+import { checkRunId, readEarlierRuns } from '#adapters/github/earlier-runs.js';
+import { formatStateRecords, isRecordOf, parseStateRecords, withHostNames } from '#adapters/github/state-record.js';
+import { known, unknown } from '#core/state/observed/known.js';
+import { listMarked } from '#core/state/state-record.js';
 import { stateOf } from '../plan/fleets.js';
 import { planOf, reportOf } from '../report/builders.js';
 

@@ -1,5 +1,5 @@
-import type { FindInputs } from '../../src/fleet/read-fleet.js';
-import type { CommitFiles } from '../../src/inventory/paths.js';
+import type { FindInputs } from '#core/fleet/read-fleet.js';
+import type { CommitFiles } from '#core/inventory/paths.js';
 
 /** The discovery settings of a run without inputs. */
 export const NO_INPUTS: FindInputs = {

@@ -1,4 +1,4 @@
-import type { Payload } from '../../src/github/events.js';
+import type { Payload } from '#adapters/github/events.js';
 
 /** An event that triggers a workflow in `octo/fleet`. */
 export interface ActionEvent {

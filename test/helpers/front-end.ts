@@ -1,6 +1,6 @@
 import { onTestFinished } from 'vitest';
-import { setFrontEnd } from '../../src/messages/option-names.js';
-import { setWorkflow } from '../../src/messages/workflow-form.js';
+import { setFrontEnd } from '#core/messages/option-names.js';
+import { setWorkflow } from '#core/messages/workflow-form.js';
 
 /** Words messages for the CLI until the current test ends. */
 export function useCliWording(): void {

@@ -1,8 +1,8 @@
-import type { Fleet } from '../../src/fleet/fleet.js';
-import { declareClusters } from '../../src/fleet/topology/clusters.js';
-import { CommitReader } from '../../src/inventory/commit-reader.js';
-import { Inventory } from '../../src/inventory/inventory.js';
-import type { Value } from '../../src/inventory/value.js';
+import type { Fleet } from '#core/fleet/fleet.js';
+import { declareClusters } from '#core/fleet/topology/clusters.js';
+import { CommitReader } from '#core/inventory/commit-reader.js';
+import { Inventory } from '#core/inventory/inventory.js';
+import type { Value } from '#core/inventory/value.js';
 import { NO_INPUTS } from './commit-files.js';
 
 /** Inventory variables. The collection's variables are written without their prefix. */

@@ -1,6 +1,6 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { nodeFactsFunction } from '../../src/hosts/probes/node-facts.js';
+import { nodeFactsFunction } from '#adapters/hosts/probes/node-facts.js';
 import { command } from './command.js';
 import { WITH_SHA256SUM } from './platform.js';
 import { temporaryFolder } from './temporary.js';

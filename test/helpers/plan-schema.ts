@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import type { Change } from '../../src/fleet/diff/change.js';
-import type { Cluster, Host } from '../../src/fleet/fleet.js';
-import type { Note, Refusal } from '../../src/operations/refusal.js';
-import type { PlannedStep } from '../../src/plan/planned-step.js';
-import type { Preflight } from '../../src/preflight/check.js';
+import type { Change } from '#core/fleet/diff/change.js';
+import type { Cluster, Host } from '#core/fleet/fleet.js';
+import type { Note, Refusal } from '#core/operations/refusal.js';
+import type { PlannedStep } from '#core/plan/planned-step.js';
+import type { Preflight } from '#core/preflight/check.js';
 
 // The published schema allows future fields. Tests do not, so that every field gets documented.
 const schema = JSON.parse(

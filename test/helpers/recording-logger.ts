@@ -1,4 +1,4 @@
-import type { Logger } from '../../src/messages/logger.js';
+import type { Logger } from '#core/messages/logger.js';
 
 /** Records log output, with debug lines kept separately. */
 export class RecordingLogger implements Logger {

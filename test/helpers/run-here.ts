@@ -1,10 +1,10 @@
 import { rm } from 'node:fs/promises';
-import { run } from '../../src/commands/invocation/dispatch.js';
-import { readEvent } from '../../src/github/events.js';
-import { planToJson } from '../../src/report/formats/plan-json.js';
-import type { RunReport } from '../../src/report/run-report.js';
-import { computeVerdict, type Verdict } from '../../src/report/verdict.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { readEvent } from '#adapters/github/events.js';
+import { planToJson } from '#core/report/formats/plan-json.js';
+import type { RunReport } from '#core/report/run-report.js';
+import { computeVerdict, type Verdict } from '#core/report/verdict.js';
+import { readSettings } from '#core/settings/settings.js';
+import { run } from '#engine/commands/invocation/dispatch.js';
 import { type PlanJson, validPlan } from './plan-schema.js';
 import { RecordingLogger } from './recording-logger.js';
 import { temporaryFolder } from './temporary.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect } from 'vitest';
-import type { FleetStatus } from '../../src/status/status-json.js';
+import type { FleetStatus } from '#core/status/status-json.js';
 
 // The published schema allows new fields. The tests do not, so that every field is documented.
 const schema = JSON.parse(

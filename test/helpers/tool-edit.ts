@@ -1,12 +1,12 @@
 import { stringify } from 'yaml';
-import { checkEdit } from '../../src/fleet/diff/check-edit.js';
-import { declareClusters } from '../../src/fleet/topology/clusters.js';
-import { CommitReader } from '../../src/inventory/commit-reader.js';
-import { Inventory } from '../../src/inventory/inventory.js';
-import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
-import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { known, valueOr } from '../../src/state/observed/known.js';
+import { checkEdit } from '#core/fleet/diff/check-edit.js';
+import { declareClusters } from '#core/fleet/topology/clusters.js';
+import { CommitReader } from '#core/inventory/commit-reader.js';
+import { Inventory } from '#core/inventory/inventory.js';
+import { assumeBase } from '#core/plan/inputs/offline-assumptions.js';
+import { planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { known, valueOr } from '#core/state/observed/known.js';
 import { INTENT } from '../model/requests.js';
 import { NO_INPUTS } from './commit-files.js';
 

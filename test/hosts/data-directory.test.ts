@@ -11,17 +11,17 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { Host } from '../../src/fleet/fleet.js';
 import {
   checkDataDirectory,
   copyManifests,
   type DataDirectory,
   setManifestsAside,
-} from '../../src/hosts/data-directory/manifests.js';
-import { SET_DATASTORE_ASIDE } from '../../src/hosts/data-directory/set-datastore-aside.js';
-import { readMetrics } from '../../src/hosts/probes/metrics.js';
-import type { PrepareStep } from '../../src/hosts/runtime.js';
-import type { Connection } from '../../src/hosts/ssh/connection.js';
+} from '#adapters/hosts/data-directory/manifests.js';
+import { SET_DATASTORE_ASIDE } from '#adapters/hosts/data-directory/set-datastore-aside.js';
+import { readMetrics } from '#adapters/hosts/probes/metrics.js';
+import type { PrepareStep } from '#adapters/hosts/runtime.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import type { Host } from '#core/fleet/fleet.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createHosts } from '../../src/hosts/hosts.js';
+import { createHosts } from '#adapters/hosts/hosts.js';
 import { sketchFleet } from '../helpers/inventory.js';
 
 const STEP = { action: 'prepare-service', role: 'server', host: 'n1' };

@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { realpathSync, rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { SET_DATASTORE_ASIDE } from '../../src/hosts/data-directory/set-datastore-aside.js';
-import { keysArguments, parseKeys } from '../../src/hosts/purge-keys.js';
-import { quote } from '../../src/text/quoting.js';
+import { SET_DATASTORE_ASIDE } from '#adapters/hosts/data-directory/set-datastore-aside.js';
+import { keysArguments, parseKeys } from '#adapters/hosts/purge-keys.js';
+import { quote } from '#core/text/quoting.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { shells } from '../node/shells.js';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { datastoreResult, parseInspection } from '../../src/hosts/recovery/datastore.js';
-import { buildRecoveryFile, parseRecoveryFiles } from '../../src/hosts/recovery/files.js';
-import { parseService } from '../../src/hosts/systemd/inspect.js';
-import { resetUnit } from '../../src/hosts/systemd/recovery.js';
-import { known, unknown } from '../../src/state/observed/known.js';
+import { datastoreResult, parseInspection } from '#adapters/hosts/recovery/datastore.js';
+import { buildRecoveryFile, parseRecoveryFiles } from '#adapters/hosts/recovery/files.js';
+import { parseService } from '#adapters/hosts/systemd/inspect.js';
+import { resetUnit } from '#adapters/hosts/systemd/recovery.js';
+import { known, unknown } from '#core/state/observed/known.js';
 
 const RECORD =
   '{"id":1772366400,"host":"n2","snapshot":null,"identity":"uid","formerMember":"n2-0badcafe","member":null}';

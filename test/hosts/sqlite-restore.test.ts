@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { backUpScript } from '../../src/hosts/data-directory/sqlite-backup.js';
+import { backUpScript } from '#adapters/hosts/data-directory/sqlite-backup.js';
 import { blocks, read } from '../docs/markdown.js';
 import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,11 +1,11 @@
 import { Vault } from 'ansible-vault';
 import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { ageKeyStep, sopsSteps } from '../../src/init/next-steps/sops-steps.js';
-import { DEFAULT_NAMES } from '../../src/init/workflow/workflow-names.js';
-import { Checkout } from '../../src/inventory-editor/checkout.js';
-import { readProject } from '../../src/inventory-editor/project.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { ageKeyStep, sopsSteps } from '#workstation/init/next-steps/sops-steps.js';
+import { DEFAULT_NAMES } from '#workstation/init/workflow/workflow-names.js';
+import { Checkout } from '#workstation/inventory-editor/checkout.js';
+import { readProject } from '#workstation/inventory-editor/project.js';
 import { flat, INVENTORY } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';

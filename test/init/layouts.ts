@@ -1,7 +1,7 @@
 import { Vault } from 'ansible-vault';
-import { planVariables } from '../../src/init/inventory/variables.js';
-import { Checkout, type FileEdit } from '../../src/inventory-editor/checkout.js';
-import { type Project, readProject } from '../../src/inventory-editor/project.js';
+import { planVariables } from '#workstation/init/inventory/variables.js';
+import { Checkout, type FileEdit } from '#workstation/inventory-editor/checkout.js';
+import { type Project, readProject } from '#workstation/inventory-editor/project.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import type { Files } from '../helpers/edits.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { editBlocks } from '../../src/inventory-editor/edit-diff.js';
+import { editBlocks } from '#workstation/inventory-editor/edit-diff.js';
 
 const yaml = (server, agent) =>
   `server:\n  hosts:\n    ${server}:\n      ip: ${server}\nagent:\n  hosts:\n    ${agent}:\n      ip: ${agent}\n`;

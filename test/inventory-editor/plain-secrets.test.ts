@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { generateKey } from '../../src/init/access/workflow-key.js';
-import { findPlainSecrets } from '../../src/inventory-editor/plain-secrets.js';
+import { generateKey } from '#workstation/init/access/workflow-key.js';
+import { findPlainSecrets } from '#workstation/inventory-editor/plain-secrets.js';
 import { VAULT_FILE } from '../init/layouts.js';
 
 const HEX = '9f2b7c41e0a85d36b1f4c09e7a2d5b83';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFleet } from '../../src/fleet/read-fleet.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 
 /** An inventory and the host variables that ansible-core 2.14 reads from it. */

@@ -1,9 +1,9 @@
 import { Vault } from 'ansible-vault';
 import { describe, expect, test } from 'vitest';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { CommitReader } from '../../src/inventory/commit-reader.js';
-import { Inventory } from '../../src/inventory/inventory.js';
-import type { ProblemCode } from '../../src/messages/problem.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { CommitReader } from '#core/inventory/commit-reader.js';
+import { Inventory } from '#core/inventory/inventory.js';
+import type { ProblemCode } from '#core/messages/problem.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 
 const readerOf = (files: Readonly<Record<string, string | Buffer>>): CommitReader =>

@@ -1,7 +1,7 @@
 // Run by hostile.long.test.ts in a separate process. Reads each malicious commit and prints one JSON object per line.
 import '../../scripts/typescript.mjs';
 
-const { readFleet } = await import('../../src/fleet/read-fleet.ts');
+const { readFleet } = await import('#core/fleet/read-fleet.js');
 
 const MB = 1024 * 1024;
 /** The default size is just below the limit at which files are rejected without parsing. */

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { openRepository } from '../../src/git/repository.js';
-import { selectCommits } from '../../src/loading/select-commits.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { openRepository } from '#adapters/git/repository.js';
+import { readSettings } from '#core/settings/settings.js';
+import { selectCommits } from '#engine/revisions/select-commits.js';
 import { GitServer } from '../helpers/git-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { temporaryFolder } from '../helpers/temporary.js';

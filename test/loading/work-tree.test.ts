@@ -1,10 +1,10 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { openRepository } from '../../src/git/repository.js';
-import { type Fleets, readFleets } from '../../src/loading/read-fleets.js';
-import { selectCommits } from '../../src/loading/select-commits.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { openRepository } from '#adapters/git/repository.js';
+import { readSettings } from '#core/settings/settings.js';
+import { type Fleets, readFleets } from '#engine/revisions/read-fleets.js';
+import { selectCommits } from '#engine/revisions/select-commits.js';
 import { command } from '../helpers/command.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,8 +1,8 @@
 import { cpSync, globSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
-import { manualLink, setManualRoot } from '../../src/messages/manual.js';
-import { escapeProse } from '../../src/report/formats/escape.js';
+import { manualLink, setManualRoot } from '#core/messages/manual.js';
+import { escapeProse } from '#core/report/formats/escape.js';
 import { read, root } from '../docs/markdown.js';
 import { adopted, INVENTORY } from '../docs/samples/samples.js';
 import { runAction } from '../helpers/action.js';

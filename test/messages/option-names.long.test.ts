@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { declaredInputs, isSwitch } from '../../src/cli/action-inputs.js';
-import { readCommandLine } from '../../src/cli/arguments.js';
+import { declaredInputs, isSwitch } from '#cli/action-inputs.js';
+import { readCommandLine } from '#cli/arguments.js';
 import {
   bareOption,
   commandFor,
@@ -12,7 +12,7 @@ import {
   optionNamed,
   optionValue,
   SWITCH_NAMES,
-} from '../../src/messages/option-names.js';
+} from '#core/messages/option-names.js';
 import { command } from '../helpers/command.js';
 import { useCliWording } from '../helpers/front-end.js';
 import { stringsIn } from '../helpers/source-strings.js';
@@ -60,11 +60,12 @@ describe('the CLI accepts what a message tells the user to type', () => {
 describe('the source', () => {
   const src = fileURLToPath(new URL('../../src/', import.meta.url));
   const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter(
-    (path) => path.endsWith('.ts') && !['messages/option-names.ts', 'messages/workflow-form.ts'].includes(path),
+    (path) =>
+      path.endsWith('.ts') && !['core/messages/option-names.ts', 'core/messages/workflow-form.ts'].includes(path),
   );
   const codeOf = (path: string) => readFileSync(src + path, 'utf8');
   /** The Action never runs these modules, so their messages need no other wording. */
-  const isCliOnly = (path: string) => /^(?:cli|init|move|export|terminal|workstation|inventory-editor)\//.test(path);
+  const isCliOnly = (path: string) => /^(?:cli|workstation)\//.test(path);
 
   const anyName = `(?:${OPTION_NAMES.join('|')})`;
   const hyphenatedName = `(?:${OPTION_NAMES.filter((name) => name.includes('-')).join('|')})`;
@@ -100,7 +101,9 @@ describe('the source', () => {
     const found = files
       .filter(
         (path) =>
-          !['cli/command-help.ts', 'report/formats/find-commands.ts', 'report/formats/paragraph.ts'].includes(path),
+          !['cli/command-help.ts', 'core/report/formats/find-commands.ts', 'core/report/formats/paragraph.ts'].includes(
+            path,
+          ),
       )
       .flatMap((path) =>
         stringsIn(codeOf(path), 'cli')
@@ -121,7 +124,7 @@ describe('the source', () => {
       registerHooks({
         load(url, context, next) {
           const loaded = next(url, context);
-          if (!url.endsWith('/src/messages/${file}.ts')) return loaded;
+          if (!url.endsWith('/src/core/messages/${file}.ts')) return loaded;
           console.log('intercepted');
           return { ...loaded, source: loaded.source + ';${name} = () => { throw new Error("too early"); };' };
         },

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { workflowUrls } from '../../src/github/urls.js';
-import { commandFor, OPTION_NAMES, optionToChange, optionValue } from '../../src/messages/option-names.js';
-import { MODES } from '../../src/operations/command-properties.js';
-import { APPLY, formatActionCommands, git, quoteCommands, type RemedyAction } from '../../src/operations/remedy.js';
+import { workflowUrls } from '#adapters/github/urls.js';
+import { commandFor, OPTION_NAMES, optionToChange, optionValue } from '#core/messages/option-names.js';
+import { MODES } from '#core/operations/command-properties.js';
+import { APPLY, formatActionCommands, git, quoteCommands, type RemedyAction } from '#core/operations/remedy.js';
 import { read } from '../docs/markdown.js';
 import { FORM_URL, useWorkflowWording } from '../helpers/front-end.js';
 import { readForm } from '../helpers/read-advice.js';
 import { fieldsOf, inputsOf } from '../init/workflow/workflow-inputs.js';
 
-const workflow = read('src/init/workflow/workflow.yml');
+const workflow = read('src/workstation/init/workflow/workflow.yml');
 const fields = fieldsOf(workflow);
 const inputsFor = inputsOf(workflow);
 

@@ -1,7 +1,7 @@
-import { applyAndUpgrade } from '../../src/commands/maintenance/upgrade-after-apply.js';
-import { type Assessment, assess } from '../../src/reconcile/assess/assess.js';
-import type { ApplyOptions, ApplyResult } from '../../src/reconcile/executor/apply-options.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { readSettings } from '#core/settings/settings.js';
+import { applyAndUpgrade } from '#engine/commands/maintenance/upgrade-after-apply.js';
+import { type Assessment, assess } from '#engine/reconcile/assess/assess.js';
+import type { ApplyOptions, ApplyResult } from '#engine/reconcile/executor/apply-options.js';
 
 /**
  * Runs both passes of an apply with `fleet_role_upgrade`, through the command's own code. `history` is what an

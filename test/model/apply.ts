@@ -1,8 +1,8 @@
-import type { ApplyOptions } from '../../src/reconcile/executor/apply-options.js';
-import { applyCluster } from '../../src/reconcile/executor/execute.js';
-import { observe } from '../../src/reconcile/observe/observe-cluster.js';
-import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery/gather-evidence.js';
-import type { Intent } from '../../src/state/cluster-state.js';
+import type { Intent } from '#core/state/cluster-state.js';
+import type { ApplyOptions } from '#engine/reconcile/executor/apply-options.js';
+import { applyCluster } from '#engine/reconcile/executor/execute.js';
+import { observe } from '#engine/reconcile/observe/observe-cluster.js';
+import { assessRecovery, type RecoveryOptions } from '#engine/reconcile/recovery/gather-evidence.js';
 import { type Hooks, Simulation } from './clients.js';
 import type { State } from './fleet.js';
 import { INTENT, recoveryOptions } from './requests.js';

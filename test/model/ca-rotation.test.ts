@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { bundlesIn } from '../../src/hosts/probes/certificates.js';
-import { parseNodeFacts } from '../../src/hosts/probes/node-facts.js';
+import { bundlesIn } from '#adapters/hosts/probes/certificates.js';
+import { parseNodeFacts } from '#adapters/hosts/probes/node-facts.js';
 import { issue, type KeyPair } from '../helpers/certificates.js';
 import { factsFor } from '../helpers/node-facts.js';
 import { Simulation } from './clients.js';

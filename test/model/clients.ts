@@ -1,20 +1,20 @@
-import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
-import { queryServer, type Topic } from '../../src/cluster/observe.js';
-import type { Host } from '../../src/fleet/fleet.js';
-import { parseJoinUrl } from '../../src/fleet/join-urls.js';
-import type { Hosts } from '../../src/hosts/hosts.js';
-import type { Action, DatastoreAction, Step } from '../../src/operations/step.js';
-import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
-import type { Clients } from '../../src/reconcile/clients.js';
-import type { RunFailure } from '../../src/reconcile/executor/ending.js';
-import type { ServerObservation } from '../../src/state/observed/cluster.js';
-import { known, notRunning, unknown, valueOr } from '../../src/state/observed/known.js';
-import type { LastAppliedRecord } from '../../src/state/observed/last-applied-record.js';
-import type { Observation } from '../../src/state/observed/observation.js';
-import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/observed/preflight-evidence.js';
-import { NO_WORKLOADS, type Workloads } from '../../src/state/pods/workloads.js';
-import { NO_LEFTOVER_KEYS } from '../../src/state/purge-keys.js';
-import { UNAFFECTED_STORAGE } from '../../src/state/volumes.js';
+import type { Hosts } from '#adapters/hosts/hosts.js';
+import { type ClusterApi, createClusterApi } from '#adapters/kubernetes/cluster.js';
+import { queryServer, type Topic } from '#adapters/kubernetes/observe.js';
+import type { Host } from '#core/fleet/fleet.js';
+import { parseJoinUrl } from '#core/fleet/join-urls.js';
+import type { Action, DatastoreAction, Step } from '#core/operations/step.js';
+import { failed, OK, type StepResult } from '#core/operations/step-result.js';
+import type { ServerObservation } from '#core/state/observed/cluster.js';
+import { known, notRunning, unknown, valueOr } from '#core/state/observed/known.js';
+import type { LastAppliedRecord } from '#core/state/observed/last-applied-record.js';
+import type { Observation } from '#core/state/observed/observation.js';
+import { type Endpoint, formatEndpoint, type PortState } from '#core/state/observed/preflight-evidence.js';
+import { NO_WORKLOADS, type Workloads } from '#core/state/pods/workloads.js';
+import { NO_LEFTOVER_KEYS } from '#core/state/purge-keys.js';
+import { UNAFFECTED_STORAGE } from '#core/state/volumes.js';
+import type { Clients } from '#engine/reconcile/clients.js';
+import type { RunFailure } from '#engine/reconcile/executor/ending.js';
 import { describeImage, observeContainer, recreateContainer } from './containers.js';
 import {
   hasQuorum,

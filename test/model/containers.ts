@@ -1,8 +1,8 @@
-import type { Host, Role } from '../../src/fleet/fleet.js';
-import type { Step } from '../../src/operations/step.js';
-import type { HostObservation } from '../../src/state/observed/host.js';
-import { known } from '../../src/state/observed/known.js';
-import type { ImageEvidence } from '../../src/state/observed/preflight-evidence.js';
+import type { Host, Role } from '#core/fleet/fleet.js';
+import type { Step } from '#core/operations/step.js';
+import type { HostObservation } from '#core/state/observed/host.js';
+import { known } from '#core/state/observed/known.js';
+import type { ImageEvidence } from '#core/state/observed/preflight-evidence.js';
 import { isActive, k3sOf, type Machine, machineOf, type State, withMachine } from './fleet.js';
 
 // The variables with which the collection's containers were created. Only `withContainers` makes a fleet have them.

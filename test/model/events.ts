@@ -1,4 +1,4 @@
-import type { Role } from '../../src/fleet/fleet.js';
+import type { Role } from '#core/fleet/fleet.js';
 import {
   type Death,
   isActive,

@@ -1,11 +1,11 @@
-import type { Refusal } from '../../src/operations/refusal.js';
-import type { Step } from '../../src/operations/step.js';
-import { nextSteps } from '../../src/plan/next-steps.js';
-import { needsRollback, withRollback } from '../../src/plan/role-change/rollback.js';
-import { SAFETY_RULES } from '../../src/plan/rules/etcd-membership.js';
-import type { Intent } from '../../src/state/cluster-state.js';
-import { Facts, type SafetyRules } from '../../src/state/facts.js';
-import type { DoneStep } from '../../src/state/observed/observation.js';
+import type { Refusal } from '#core/operations/refusal.js';
+import type { Step } from '#core/operations/step.js';
+import { nextSteps } from '#core/plan/next-steps.js';
+import { needsRollback, withRollback } from '#core/plan/role-change/rollback.js';
+import { SAFETY_RULES } from '#core/plan/rules/etcd-membership.js';
+import type { Intent } from '#core/state/cluster-state.js';
+import { Facts, type SafetyRules } from '#core/state/facts.js';
+import type { DoneStep } from '#core/state/observed/observation.js';
 import {
   faults,
   hasQuorum,

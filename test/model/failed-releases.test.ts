@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { describePurpose } from '../../src/report/summary/purpose.js';
+import { describePurpose } from '#core/report/summary/purpose.js';
 import { crashLoop, playbook as install, loseDatastore, powerOff, reconnect } from './events.js';
 import { hasKubelet, machineOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';

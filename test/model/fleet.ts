@@ -1,6 +1,6 @@
-import type { Role } from '../../src/fleet/fleet.js';
-import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../../src/operations/host-files.js';
-import type { PendingWork } from '../../src/state/observed/last-applied-record.js';
+import type { Role } from '#core/fleet/fleet.js';
+import type { RecoveryMarker, RecoveryRecord, RoleFile } from '#core/operations/host-files.js';
+import type { PendingWork } from '#core/state/observed/last-applied-record.js';
 
 // A model of how k3s and etcd behave in a small fleet. States are immutable, and each transition returns a new one.
 

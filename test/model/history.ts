@@ -1,7 +1,7 @@
-import type { Fleet } from '../../src/fleet/fleet.js';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { type Base, NO_BASE, planInputs } from '../../src/plan/inputs/plan-inputs.js';
-import type { CommitPlace } from '../../src/state/cluster-state.js';
+import type { Fleet } from '#core/fleet/fleet.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { type Base, NO_BASE, planInputs } from '#core/plan/inputs/plan-inputs.js';
+import type { CommitPlace } from '#core/state/cluster-state.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import type { Inventory } from './events.js';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { statusBlocks } from '../../src/report/commands/status.js';
+import { statusBlocks } from '#core/report/commands/status.js';
 import * as events from './events.js';
 import { machineOf, quiesce, votersOf } from './fleet.js';
 import { sequence } from './generator.js';

@@ -1,5 +1,5 @@
-import type { Kubectl, KubectlCall, KubectlResult } from '../../src/cluster/kubectl/kubectl.js';
-import { valueOr } from '../../src/state/observed/known.js';
+import type { Kubectl, KubectlCall, KubectlResult } from '#adapters/kubernetes/kubectl/kubectl.js';
+import { valueOr } from '#core/state/observed/known.js';
 import {
   hasKubelet,
   identityOf,

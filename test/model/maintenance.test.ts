@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Step } from '../../src/operations/step.js';
-import { failed } from '../../src/operations/step-result.js';
-import { known, valueOr } from '../../src/state/observed/known.js';
-import type { Observation } from '../../src/state/observed/observation.js';
+import type { Step } from '#core/operations/step.js';
+import { failed } from '#core/operations/step-result.js';
+import { known, valueOr } from '#core/state/observed/known.js';
+import type { Observation } from '#core/state/observed/observation.js';
 import { onSqlite, restart, stop } from './events.js';
 import { type Machine, machineOf, type State, withMachine } from './fleet.js';
 import { type Command, type Invocation, MaintainedFleet, NEW, OLD, playbook } from './maintenance.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { SAFETY_RULES } from '../../src/plan/rules/etcd-membership.js';
-import type { SafetyRules } from '../../src/state/facts.js';
+import { SAFETY_RULES } from '#core/plan/rules/etcd-membership.js';
+import type { SafetyRules } from '#core/state/facts.js';
 import { explore } from './explore.js';
 import type { Machine, State } from './fleet.js';
 import { type Change, fleetOf } from './run.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { failed } from '../../src/operations/step-result.js';
-import { known } from '../../src/state/observed/known.js';
+import { failed } from '#core/operations/step-result.js';
+import { known } from '#core/state/observed/known.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { putDnsPod } from '../cluster/objects.js';
 import { reconnect, stop } from './events.js';

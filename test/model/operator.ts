@@ -1,6 +1,6 @@
-import type { Role } from '../../src/fleet/fleet.js';
-import { APPLY, type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../src/operations/remedy.js';
-import type { ClusterPlan } from '../../src/plan/plan.js';
+import type { Role } from '#core/fleet/fleet.js';
+import { APPLY, type HostCommand, MANUAL, type Remedy, type RemedyAction } from '#core/operations/remedy.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
 import { stepOf } from './clients.js';
 import { playbook, powerOff, reconnect, repair, restart, stop, undoMigration } from './events.js';
 import {

@@ -1,12 +1,12 @@
-import type { Mode } from '../../src/operations/command-properties.js';
-import { formatActionCommand, formatActionCommands } from '../../src/operations/remedy.js';
-import type { Step } from '../../src/operations/step.js';
-import type { ClusterPlan } from '../../src/plan/plan.js';
-import { restoresApi } from '../../src/plan/simulate-run.js';
-import { formatTitle } from '../../src/report/document.js';
-import { toTerminal } from '../../src/report/formats/terminal.js';
-import { buildTerminalReport } from '../../src/report/terminal-report.js';
-import type { StatusProblem } from '../../src/status/status-json.js';
+import type { Mode } from '#core/operations/command-properties.js';
+import { formatActionCommand, formatActionCommands } from '#core/operations/remedy.js';
+import type { Step } from '#core/operations/step.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
+import { restoresApi } from '#core/plan/simulate-run.js';
+import { formatTitle } from '#core/report/document.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
+import { buildTerminalReport } from '#core/report/terminal-report.js';
+import type { StatusProblem } from '#core/status/status-json.js';
 import { planOf, reportOf } from '../report/builders.js';
 import { type Inventory, powerOff } from './events.js';
 import {

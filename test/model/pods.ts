@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import * as clusterModule from '../../src/cluster/cluster.js';
+import * as clusterModule from '#adapters/kubernetes/cluster.js';
 import { FakeCluster } from '../cluster/fake-cluster.js';
 import { putPod, READY, waiting } from '../cluster/objects.js';
 import type { JobOptions } from '../docs/on-github.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { known } from '../../src/state/observed/known.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { known } from '#core/state/observed/known.js';
 import { applyToModel } from './apply.js';
 import { faults, machineOf, type State, servedBy, votersOf } from './fleet.js';
 import { changeOf, DEAD, FIVE, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from './recover.js';

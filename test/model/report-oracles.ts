@@ -1,6 +1,6 @@
-import { type Block, type Line, lineText } from '../../src/report/block.js';
-import { buildDocument, formatTitle } from '../../src/report/document.js';
-import type { RunReport } from '../../src/report/run-report.js';
+import { type Block, type Line, lineText } from '#core/report/block.js';
+import { buildDocument, formatTitle } from '#core/report/document.js';
+import type { RunReport } from '#core/report/run-report.js';
 import { findContradiction } from '../report/contradictions.js';
 import type { Inventory } from './events.js';
 import { hasKubelet, isActive, machineOf } from './fleet.js';

@@ -1,14 +1,14 @@
 // What a run on the model is asked to do. Tests are not type-checked, so a request that was written out here would lack
 // each field that the product gains. The commands' own constructors build them instead.
 
-import { createIntent } from '../../src/commands/invocation/context.js';
-import type { Io } from '../../src/commands/invocation/io.js';
-import { createMaintenanceRequest } from '../../src/commands/maintenance/restart-and-upgrade.js';
-import { createRecoveryOptions } from '../../src/commands/recover.js';
-import type { MaintenanceMode } from '../../src/operations/restart-record.js';
-import type { RecoveryOptions } from '../../src/reconcile/recovery/gather-evidence.js';
-import { readSettings, type Settings } from '../../src/settings/settings.js';
-import type { Intent, MaintenanceRequest } from '../../src/state/cluster-state.js';
+import type { MaintenanceMode } from '#core/operations/restart-record.js';
+import { readSettings, type Settings } from '#core/settings/settings.js';
+import type { Intent, MaintenanceRequest } from '#core/state/cluster-state.js';
+import { createIntent } from '#engine/commands/invocation/context.js';
+import type { Io } from '#engine/commands/invocation/io.js';
+import { createMaintenanceRequest } from '#engine/commands/maintenance/restart-and-upgrade.js';
+import { createRecoveryOptions } from '#engine/commands/recover.js';
+import type { RecoveryOptions } from '#engine/reconcile/recovery/gather-evidence.js';
 
 const DEFAULTS = readSettings(() => '');
 

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { phaseEndedBy } from '../../src/report/progress-phases.js';
-import { known } from '../../src/state/observed/known.js';
+import { phaseEndedBy } from '#core/report/progress-phases.js';
+import { known } from '#core/state/observed/known.js';
 import { Simulation } from './clients.js';
 import { withContainers } from './containers.js';
 import { powerOff, stop } from './events.js';

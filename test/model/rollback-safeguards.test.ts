@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { known, valueOr } from '../../src/state/observed/known.js';
-import type { Observation } from '../../src/state/observed/observation.js';
+import { known, valueOr } from '#core/state/observed/known.js';
+import type { Observation } from '#core/state/observed/observation.js';
 import type { Hooks } from './clients.js';
 import { powerOff } from './events.js';
 import { machineOf } from './fleet.js';

@@ -1,20 +1,20 @@
-import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
-import { parseJoinUrl } from '../../src/fleet/join-urls.js';
-import { assessStability } from '../../src/hosts/probes/crash-loop.js';
-import { assertNever } from '../../src/messages/errors.js';
-import type { Step } from '../../src/operations/step.js';
-import type { ClusterState, Intent } from '../../src/state/cluster-state.js';
-import type { Desired, DesiredHost } from '../../src/state/desired.js';
-import { type NodeObservation, PLAIN_NODE, type ServerObservation } from '../../src/state/observed/cluster.js';
+import { assessStability } from '#adapters/hosts/probes/crash-loop.js';
+import type { Cluster, Host, Role } from '#core/fleet/fleet.js';
+import { parseJoinUrl } from '#core/fleet/join-urls.js';
+import { assertNever } from '#core/messages/errors.js';
+import type { Step } from '#core/operations/step.js';
+import type { ClusterState, Intent } from '#core/state/cluster-state.js';
+import type { Desired, DesiredHost } from '#core/state/desired.js';
+import { type NodeObservation, PLAIN_NODE, type ServerObservation } from '#core/state/observed/cluster.js';
 import type {
   EngineFault,
   HostObservation,
   ReachedHost,
   ServiceObservation,
   ServiceState,
-} from '../../src/state/observed/host.js';
-import { known, unknown } from '../../src/state/observed/known.js';
-import type { Observation } from '../../src/state/observed/observation.js';
+} from '#core/state/observed/host.js';
+import { known, unknown } from '#core/state/observed/known.js';
+import type { Observation } from '#core/state/observed/observation.js';
 import { sketchFleet } from '../helpers/inventory.js';
 import { wipe } from './events.js';
 import {

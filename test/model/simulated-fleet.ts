@@ -1,5 +1,5 @@
-import type { Clients } from '../../src/reconcile/clients.js';
-import type { LastAppliedRecord } from '../../src/state/observed/last-applied-record.js';
+import type { LastAppliedRecord } from '#core/state/observed/last-applied-record.js';
+import type { Clients } from '#engine/reconcile/clients.js';
 import { advance, Simulation } from './clients.js';
 import { type State, votersOf } from './fleet.js';
 import { fleetOf } from './run.js';

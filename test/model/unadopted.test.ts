@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Members } from '../../src/state/etcd/members.js';
+import { Members } from '#core/state/etcd/members.js';
 import { flat, INVENTORY } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
 import { leftoverSqlite, loseDatastore, playbook, powerOff, stop, straySqlite, wipe } from './events.js';

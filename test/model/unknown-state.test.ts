@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Step } from '../../src/operations/step.js';
-import { unknown } from '../../src/state/observed/known.js';
-import type { Observation } from '../../src/state/observed/observation.js';
+import type { Step } from '#core/operations/step.js';
+import { unknown } from '#core/state/observed/known.js';
+import type { Observation } from '#core/state/observed/observation.js';
 import { propertyRuns } from '../helpers/property-runs.js';
 import { applyToModel } from './apply.js';
 import { violationOf } from './explore.js';

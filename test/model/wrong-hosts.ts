@@ -1,4 +1,4 @@
-import type { RecoveryRecord } from '../../src/operations/host-files.js';
+import type { RecoveryRecord } from '#core/operations/host-files.js';
 import { type Inventory, stop } from './events.js';
 import {
   hostnameOf,

@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
 import { Vault } from 'ansible-vault';
 import { expect, onTestFinished, test } from 'vitest';
-import { Checkout } from '../../src/inventory-editor/checkout.js';
-import { readProject } from '../../src/inventory-editor/project.js';
-import { diffBlocks } from '../../src/move/display.js';
-import { inheritanceWarnings } from '../../src/move/keep-settings.js';
+import { Checkout } from '#workstation/inventory-editor/checkout.js';
+import { readProject } from '#workstation/inventory-editor/project.js';
+import { diffBlocks } from '#workstation/move/display.js';
+import { inheritanceWarnings } from '#workstation/move/keep-settings.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import type { Files } from '../helpers/edits.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,7 +1,7 @@
-import type { Draft } from '../../src/inventory-editor/draft.js';
-import type { Project } from '../../src/inventory-editor/project.js';
-import { draftMove } from '../../src/move/draft-move.js';
-import { resolveMove } from '../../src/move/request.js';
+import type { Draft } from '#workstation/inventory-editor/draft.js';
+import type { Project } from '#workstation/inventory-editor/project.js';
+import { draftMove } from '#workstation/move/draft-move.js';
+import { resolveMove } from '#workstation/move/request.js';
 import type { Files } from '../helpers/edits.js';
 import { VAULT_FILE } from '../init/layouts.js';
 

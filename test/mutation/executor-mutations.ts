@@ -1,55 +1,55 @@
 import type { Mutation } from './mutate.js';
 
-const AUTHORIZATION = 'src/reconcile/executor/step-authorization.ts';
+const AUTHORIZATION = 'src/engine/reconcile/executor/step-authorization.ts';
 const mandateTest = (name: string) => ({ file: 'test/reconcile/executor/step-authorization.test.ts', name });
 const observerTest = (name: string) => ({ file: 'test/reconcile/executor/run-observer.long.test.ts', name });
 
 const OBSERVATIONS: readonly Mutation[] = [
   {
     name: "observation: a drain rests on the servers' earlier health",
-    file: 'src/reconcile/executor/reused-answers.ts',
+    file: 'src/engine/reconcile/executor/reused-answers.ts',
     from: '|| !matchesAny(step, HARMLESS)',
     to: '',
     test: { file: 'test/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
     name: 'observation: the earlier health serves a step that the plan did not predict',
-    file: 'src/reconcile/executor/execute.ts',
+    file: 'src/engine/reconcile/executor/execute.ts',
     from: '!observer.isFreshEnoughFor(next.steps)',
     to: 'false',
     test: { file: 'test/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
     name: 'observation: a batch begins on an observation from before slow preflight checks',
-    file: 'src/reconcile/executor/execute.ts',
+    file: 'src/engine/reconcile/executor/execute.ts',
     from: 'run.observer.isOutdated ?',
     to: 'false ?',
     test: { file: 'test/reconcile/executor/run-observer.long.test.ts', name: 'no file is sent' },
   },
   {
     name: 'observation: a server with other members keeps its identity',
-    file: 'src/reconcile/observe/observe-servers.ts',
+    file: 'src/engine/reconcile/observe/observe-servers.ts',
     from: '&& memberListKey(server) === memberListKey(reference)',
     to: '',
     test: { file: 'test/reconcile/observe/observe-servers.test.ts', name: 'the questions are' },
   },
   {
     name: 'observation age: commands notice no sleep',
-    file: 'src/commands/execution/clients.ts',
+    file: 'src/engine/commands/execution/clients.ts',
     from: 'clock: Date.now, timeAsleep,',
     to: 'clock: Date.now,',
     test: observerTest('a command notices the sleep'),
   },
   {
     name: 'observation age: a wait for the lock is ignored',
-    file: 'src/reconcile/executor/execute-batch.ts',
+    file: 'src/engine/reconcile/executor/execute-batch.ts',
     from: '&& run.observer.isOutdated',
     to: '&& false',
     test: observerTest('confirm the lock.*no server restarts'),
   },
   {
     name: 'observation age: a partial observation resets it',
-    file: 'src/reconcile/executor/run-observer.ts',
+    file: 'src/engine/reconcile/executor/run-observer.ts',
     from: 'isComplete && !reusedAnswers?.keepsHealth',
     to: 'true',
     test: observerTest('partial observations'),
@@ -59,21 +59,21 @@ const OBSERVATIONS: readonly Mutation[] = [
 const LOCK: readonly Mutation[] = [
   {
     name: 'lock: an overdue renewal is trusted',
-    file: 'src/cluster/lock/cluster-lock.ts',
+    file: 'src/adapters/kubernetes/lock/cluster-lock.ts',
     from: 'if (trustsRenewal && isCurrent) return OK;',
     to: 'if (trustsRenewal) return OK;',
     test: { file: 'test/cluster/lock/cluster-lock.test.ts', name: 'trusted and on time' },
   },
   {
     name: 'lock: the executor ignores its loss',
-    file: 'src/reconcile/executor/execute-batch.ts',
+    file: 'src/engine/reconcile/executor/execute-batch.ts',
     from: 'if (!held.ok) return;',
     to: '',
     test: { file: 'test/reconcile/executor/execute.test.ts', name: 'loses its lock' },
   },
   {
     name: 'lock: the executor trusts the last renewal before a removal',
-    file: 'src/reconcile/executor/execute-batch.ts',
+    file: 'src/engine/reconcile/executor/execute-batch.ts',
     from: '!needsFreshEvidence(step)',
     to: 'true',
     test: { file: 'test/reconcile/executor/execute.test.ts', name: 'loses its lock' },
@@ -83,7 +83,7 @@ const LOCK: readonly Mutation[] = [
 const AUTHORIZED_STEPS: readonly Mutation[] = [
   {
     name: 'authorization: the executor ignores the check',
-    file: 'src/reconcile/executor/execute-batch.ts',
+    file: 'src/engine/reconcile/executor/execute-batch.ts',
     from: 'if (!needsAuthorization(step)) return true;',
     to: 'return true;',
     test: mandateTest('refuses the Node of a listed agent'),
@@ -121,49 +121,49 @@ const AUTHORIZED_STEPS: readonly Mutation[] = [
 const TRUST: readonly Mutation[] = [
   {
     name: 'trust: a silent host is taken for a server that works',
-    file: 'src/state/node-names/dead-server.ts',
+    file: 'src/core/state/node-names/dead-server.ts',
     from: 'sources.isReady(node)',
     to: 'false',
     test: { file: 'test/model/wrong-hosts.test.ts', name: 'not taken for a working server' },
   },
   {
     name: "trust: an agent's record of a recovery is believed",
-    file: 'src/state/recovery/history.ts',
+    file: 'src/core/state/recovery/history.ts',
     from: 'const wouldStop = this.#findOldServers(file);',
     to: 'const wouldStop = []; return true;',
     test: { file: 'test/model/wrong-hosts.test.ts', name: 'under systemd.*record of a drill' },
   },
   {
     name: 'trust: a candidate chooses which file is read from a server',
-    file: 'src/hosts/systemd/config/named-files.ts',
+    file: 'src/adapters/hosts/systemd/config/named-files.ts',
     from: 'paths.filter((path) => usedByPeer.has(path))',
     to: 'paths',
     test: { file: 'test/hosts/systemd/config/named-files.test.ts', name: 'a server is not asked' },
   },
   {
     name: "trust: an agent's path replaces a file of a demoted server",
-    file: 'src/hosts/systemd/role-change/agent-paths.ts',
+    file: 'src/adapters/hosts/systemd/role-change/agent-paths.ts',
     from: 'if (digest === null)',
     to: 'if (true)',
     test: { file: 'test/hosts/systemd/role-change/agent-paths.test.ts', name: 'a demotion is refused' },
   },
   {
     name: "trust: one agent's command counts as common",
-    file: 'src/state/role-change/agent-commands.ts',
+    file: 'src/core/state/role-change/agent-commands.ts',
     from: 'Math.max(1, agents.length / 2)',
     to: '0',
     test: { file: 'test/state/role-change/agent-commands.test.ts', name: 'a dry run follows' },
   },
   {
     name: 'trust: keys are purged in an unhealthy cluster',
-    file: 'src/status/purge-keys/plan.ts',
+    file: 'src/core/status/purge-keys/plan.ts',
     from: 'healthy && voters?.healthy === voters?.total && ',
     to: '',
     test: { file: 'test/commands/purge-keys.long.test.ts', name: 'is refused' },
   },
   {
     name: 'trust: a purge relies on what it saw before the prompt',
-    file: 'src/reconcile/purge-keys.ts',
+    file: 'src/engine/reconcile/purge-keys.ts',
     from: 'await assessPurge(options);',
     to: 'confirmed;',
     test: { file: 'test/commands/purge-keys.long.test.ts', name: 'at the prompt' },

@@ -3,7 +3,7 @@ import type { Mutation } from './mutate.js';
 
 const ENTRYPOINT = 'src/node/node-entrypoint.sh';
 const CONDITION = 'src/node/fleet-role-is.sh';
-const COMPOSE_FILES = 'src/hosts/compose/files.ts';
+const COMPOSE_FILES = 'src/adapters/hosts/compose/files.ts';
 const DROP_IN = 'src/node/systemd/fleet-role.conf';
 
 const entrypointTest = (name: string) => ({ file: 'test/node/entrypoint.test.ts', name });
@@ -212,7 +212,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
   {
     row: 12,
     name: 'an eligible host loses the override',
-    file: 'src/fleet/tools/collection-override.ts',
+    file: 'src/core/fleet/tools/collection-override.ts',
     from: 'eligible === true',
     to: 'false',
     test: composeTest('controller off'),
@@ -220,7 +220,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
   {
     row: 12,
     name: 'a pinned host loses the override',
-    file: 'src/fleet/tools/collection-override.ts',
+    file: 'src/core/fleet/tools/collection-override.ts',
     from: '|| pinned',
     to: '',
     test: composeTest('controller off'),
@@ -236,7 +236,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
   {
     row: 12,
     name: 'a cluster that was never managed is written to',
-    file: 'src/plan/apply/turn-off.ts',
+    file: 'src/core/plan/apply/turn-off.ts',
     from: '!wasManaged(facts) ||',
     to: '',
     test: { file: 'test/plan/rules/collection.test.ts', name: 'only from a cluster that fleet-role has managed' },

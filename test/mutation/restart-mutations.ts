@@ -6,28 +6,28 @@ const podsTest = (name: string) => ({ file: 'test/commands/upgrade-with-pods.lon
 const NODE_RESTARTS: readonly Mutation[] = [
   {
     name: 'restarts: a rollout does not verify the node',
-    file: 'src/plan/restart/rollout.ts',
+    file: 'src/core/plan/restart/rollout.ts',
     from: 'next && asHostPlan(next)',
     to: 'null',
     test: { file: 'test/model/restart-and-rollout.test.ts', name: 'returns with another address' },
   },
   {
     name: 'restarts: a rollout may change the version',
-    file: 'src/preflight/scope.ts',
+    file: 'src/core/preflight/scope.ts',
     from: 'this.has(host, restartsService)',
     to: 'false',
     test: { file: 'test/model/restart-and-rollout.test.ts', name: 'the newer image' },
   },
   {
     name: 'restarts: a server probes only its own name before a bootstrap',
-    file: 'src/hosts/compose/server-settings.ts',
+    file: 'src/adapters/hosts/compose/server-settings.ts',
     from: '...serverAddresses, ',
     to: '',
     test: { file: 'test/hosts/compose/runtime.test.ts', name: 'still probes the other servers' },
   },
   {
     name: 'rollout: the server of an in-cluster Headscale is restarted',
-    file: 'src/state/host-facts.ts',
+    file: 'src/core/state/host-facts.ts',
     from: 'this.mayHostHeadscale && isRunningServer',
     to: 'false && isRunningServer',
     test: { file: 'test/docs/samples/collection.test.ts', name: 'finish without it, on Macs$' },
@@ -37,14 +37,14 @@ const NODE_RESTARTS: readonly Mutation[] = [
 const TAKEN_OUT: readonly Mutation[] = [
   {
     name: 'taken out: a second server may stop',
-    file: 'src/plan/rules/drain.ts',
+    file: 'src/core/plan/rules/drain.ts',
     from: 'each !== host && each.isMember',
     to: 'false',
     test: takeOutTest('no second server stops'),
   },
   {
     name: 'taken out: an apply returns the node to service',
-    file: 'src/plan/restart/node-restart.ts',
+    file: 'src/core/plan/restart/node-restart.ts',
     from: ' && !host.isTakenOut',
     to: '',
     test: takeOutTest('through a power cycle'),
@@ -54,42 +54,42 @@ const TAKEN_OUT: readonly Mutation[] = [
 const WORKLOADS: readonly Mutation[] = [
   {
     name: 'workloads: DNS is evicted before its replacement is ready',
-    file: 'src/cluster/drain/drain-node.ts',
+    file: 'src/adapters/kubernetes/drain/drain-node.ts',
     from: 'recorded.ok && hasDns ?',
     to: 'false ?',
     test: { file: 'test/cluster/pods/system-pods.test.ts', name: 'only once its replacement' },
   },
   {
     name: 'workloads: a Deployment is not followed',
-    file: 'src/state/pods/baseline.ts',
+    file: 'src/core/state/pods/baseline.ts',
     from: 'set?.controller ? workloadKey(pod.namespace, set.controller) : own',
     to: 'own',
     test: { file: 'test/cluster/pods/baseline.test.ts', name: 'followed through' },
   },
   {
     name: 'workloads: a missing pod counts as recovered',
-    file: 'src/state/pods/baseline.ts',
+    file: 'src/core/state/pods/baseline.ts',
     from: 'Math.max(before, pods.length)',
     to: 'pods.length',
     test: { file: 'test/cluster/pods/baseline.test.ts', name: 'while its owner exists' },
   },
   {
     name: 'workloads: placement ignores volumes',
-    file: 'src/state/pods/scheduling.ts',
+    file: 'src/core/state/pods/scheduling.ts',
     from: 'this.#residents.get(node.name), volumes)',
     to: 'this.#residents.get(node.name))',
     test: { file: 'test/preflight/pods/placement.test.ts', name: 'local volume' },
   },
   {
     name: 'drain: a pod that fits no other node is evicted beside a blocked one',
-    file: 'src/cluster/drain/eviction-order.ts',
+    file: 'src/adapters/kubernetes/drain/eviction-order.ts',
     from: 'if (!otherNodes.admits(pod)) return LAST;',
     to: '',
     test: { file: 'test/cluster/drain/drain-node.test.ts', name: 'spares a pod that fits no other node' },
   },
   {
     name: 'drain: a blocked pod stays although it would not outlive the restart',
-    file: 'src/cluster/drain/eviction.ts',
+    file: 'src/adapters/kubernetes/drain/eviction.ts',
     from: 'this.#mode.keepsBlocked &&',
     to: '',
     test: podsTest('a patch upgrade on Macs fails'),
@@ -99,63 +99,63 @@ const WORKLOADS: readonly Mutation[] = [
 const UPGRADES: readonly Mutation[] = [
   {
     name: 'upgrade: an agent goes ahead of the servers',
-    file: 'src/plan/restart/maintenance/checks.ts',
+    file: 'src/core/plan/restart/maintenance/checks.ts',
     from: '!isOlderThan(version, target)',
     to: 'true',
     test: { file: 'test/model/maintenance.test.ts', name: 'an agent ahead of the servers' },
   },
   {
     name: 'upgrade: a crashed agent goes a minor release ahead of the servers',
-    file: 'src/plan/restart/maintenance/failed-node.ts',
+    file: 'src/core/plan/restart/maintenance/failed-node.ts',
     from: '(minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)',
     to: 'true',
     test: { file: 'test/model/upgrades.test.ts', name: 'systemd.*a crashed agent gets no minor release' },
   },
   {
     name: 'upgrade: a server is rolled back from a minor release',
-    file: 'src/plan/restart/maintenance/roll-back.ts',
+    file: 'src/core/plan/restart/maintenance/roll-back.ts',
     from: 'mayGoBackInPlace(release, version, !host.isOnSqlite)',
     to: 'true',
     test: { file: 'test/model/failed-releases.test.ts', name: 'a crashing minor release is not rolled back' },
   },
   {
     name: 'upgrade: an only server goes back from a minor release in an outage',
-    file: 'src/plan/restart/maintenance/repair.ts',
+    file: 'src/core/plan/restart/maintenance/repair.ts',
     from: 'mayGoBackInPlace(installed, version, !host.isOnSqlite)',
     to: 'true',
     test: { file: 'test/model/failed-releases.test.ts', name: 'a revert does not take an only server back' },
   },
   {
     name: 'upgrade: a merge spreads a release that has failed in a repair',
-    file: 'src/reconcile/executor/run-record.ts',
+    file: 'src/engine/reconcile/executor/run-record.ts',
     from: 'failedInRepair ?? failedLater',
     to: 'failedLater',
     test: { file: 'test/model/failed-releases.test.ts', name: 'a fix whose workloads fail in the repair' },
   },
   {
     name: 'upgrade: an unreadable backup becomes the way back',
-    file: 'src/reconcile/executor/execute-step.ts',
+    file: 'src/engine/reconcile/executor/execute-step.ts',
     from: '|| canGoBackFromNow(facts)) backups',
     to: '|| true) backups',
     test: { file: 'test/model/failed-releases.test.ts', name: 'three failed releases keep the way back' },
   },
   {
     name: 'upgrade: pods stay through a minor release',
-    file: 'src/plan/restart/node-restart.ts',
+    file: 'src/core/plan/restart/node-restart.ts',
     from: 'minorReleaseOf(action.version) === minorReleaseOf(host.nodeVersion)',
     to: 'true',
     test: podsTest('a minor upgrade under systemd fails'),
   },
   {
     name: 'upgrade: an apply discards the baseline of workloads that the release has broken',
-    file: 'src/plan/restart/node-restart.ts',
+    file: 'src/core/plan/restart/node-restart.ts',
     from: 'if (findNodeAwaitingWorkloads(facts) === host) return false;',
     to: '',
     test: podsTest('no merge takes the release'),
   },
 ];
 
-const ROLL_BACK = 'src/plan/restart/maintenance/roll-back.ts';
+const ROLL_BACK = 'src/core/plan/restart/maintenance/roll-back.ts';
 const rollbackTest = (name: string) => ({ file: 'test/model/rollback-safeguards.test.ts', name });
 
 const ROLLBACKS: readonly Mutation[] = [
@@ -168,14 +168,14 @@ const ROLLBACKS: readonly Mutation[] = [
   },
   {
     name: 'rollback: the previous binary must match the checksum of the failed one',
-    file: 'src/hosts/systemd/runtime.ts',
+    file: 'src/adapters/hosts/systemd/runtime.ts',
     from: "versionsDiffer(version, host.k3sVersion?.text ?? '')",
     to: 'false',
     test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'a rollback installs the previous binary' },
   },
   {
     name: 'rollback: its exemption from the checksum covers the declared release too',
-    file: 'src/hosts/systemd/runtime.ts',
+    file: 'src/adapters/hosts/systemd/runtime.ts',
     from: "versionsDiffer(version, host.k3sVersion?.text ?? '')",
     to: 'true',
     test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'no other build of the declared release' },

@@ -1,6 +1,6 @@
 import { split } from 'shlex';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { asset } from '../../src/assets.js';
+import { asset } from '#assets.js';
 import { PrivateNode } from './private-node.js';
 import { shells } from './shells.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { describeUnmanaged } from '../../src/report/sections/topology.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { describeUnmanaged } from '#core/report/sections/topology.js';
 import { observedBase, offlinePlan, toolEdit } from '../helpers/tool-edit.js';
 import { INTENT } from '../model/requests.js';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
-import type { MaintenanceMode } from '../../src/operations/restart-record.js';
-import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
-import type { ClusterState } from '../../src/state/cluster-state.js';
-import { PLAIN_NODE } from '../../src/state/observed/cluster.js';
-import type { HostObservation } from '../../src/state/observed/host.js';
-import { known, valueOr } from '../../src/state/observed/known.js';
-import { NO_PENDING_WORK } from '../../src/state/observed/last-applied-record.js';
+import type { MaintenanceMode } from '#core/operations/restart-record.js';
+import { assumeBase } from '#core/plan/inputs/offline-assumptions.js';
+import type { ClusterState } from '#core/state/cluster-state.js';
+import { PLAIN_NODE } from '#core/state/observed/cluster.js';
+import type { HostObservation } from '#core/state/observed/host.js';
+import { known, valueOr } from '#core/state/observed/known.js';
+import { NO_PENDING_WORK } from '#core/state/observed/last-applied-record.js';
 import { toolEdit } from '../helpers/tool-edit.js';
 import { INTENT } from '../model/requests.js';
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
-import { type PlanInput, planInputs } from '../../src/plan/inputs/plan-inputs.js';
-import { SAFETY_RULES } from '../../src/plan/rules/etcd-membership.js';
-import { Facts } from '../../src/state/facts.js';
-import { PLAIN_NODE } from '../../src/state/observed/cluster.js';
-import { known } from '../../src/state/observed/known.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { assumeBase } from '#core/plan/inputs/offline-assumptions.js';
+import { type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { SAFETY_RULES } from '#core/plan/rules/etcd-membership.js';
+import { Facts } from '#core/state/facts.js';
+import { PLAIN_NODE } from '#core/state/observed/cluster.js';
+import { known } from '#core/state/observed/known.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/requests.js';
 

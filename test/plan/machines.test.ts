@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
-import { makePlan } from '../../src/plan/make-plan.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { propertyRuns } from '../helpers/property-runs.js';
 import { INTENT } from '../model/requests.js';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { nextSteps } from '../../src/plan/next-steps.js';
-import { planSteps } from '../../src/plan/simulate-run.js';
-import { known, notRunning, unknown } from '../../src/state/observed/known.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { nextSteps } from '#core/plan/next-steps.js';
+import { planSteps } from '#core/plan/simulate-run.js';
+import { known, notRunning, unknown } from '#core/state/observed/known.js';
 import { DATASTORE } from '../model/apply.js';
 import { stop, uninstall } from '../model/events.js';
 import { DEAD, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from '../model/recover.js';

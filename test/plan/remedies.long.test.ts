@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { formatActionCommands } from '../../src/operations/remedy.js';
-import { checkMemberRemoval } from '../../src/plan/rules/etcd-membership.js';
-import { Facts } from '../../src/state/facts.js';
-import { known, unknown } from '../../src/state/observed/known.js';
+import { formatActionCommands } from '#core/operations/remedy.js';
+import { checkMemberRemoval } from '#core/plan/rules/etcd-membership.js';
+import { Facts } from '#core/state/facts.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import { useCliWording, useWorkflowWording } from '../helpers/front-end.js';
 import { crashLoop, loseDatastore, onSqlite, playbook, stop, straySqlite, uninstall, wipe } from '../model/events.js';
 import { quiesce, type State, votersOf } from '../model/fleet.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { known } from '../../src/state/observed/known.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { known } from '#core/state/observed/known.js';
 import { applyToModel, DATASTORE, type Scenario } from '../model/apply.js';
 import { crashLoop } from '../model/events.js';
 import { type State, servedBy } from '../model/fleet.js';

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { digestOfToken } from '../../src/hosts/probes/token-digest.js';
-import { newRoleToken } from '../../src/hosts/systemd/start-token.js';
-import { checkTokens } from '../../src/preflight/tokens.js';
-import { known, unknown } from '../../src/state/observed/known.js';
+import { digestOfToken } from '#adapters/hosts/probes/token-digest.js';
+import { newRoleToken } from '#adapters/hosts/systemd/start-token.js';
+import { checkTokens } from '#core/preflight/tokens.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import { adopted, flat } from '../commands/five-hosts.js';
 import { CONFIG, machineOf, stepTo } from '../hosts/systemd/machine.js';
 import { Simulation, VERSION } from '../model/clients.js';

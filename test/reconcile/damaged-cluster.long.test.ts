@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nextSteps } from '../../src/plan/next-steps.js';
+import { nextSteps } from '#core/plan/next-steps.js';
 import { leftoverSqlite, loseDatastore, onSqlite, playbook, restart, straySqlite, wipe } from '../model/events.js';
 import { type State, withMachine, withNode } from '../model/fleet.js';
 import { DEAD, killedAt, withMachines } from '../model/recover.js';

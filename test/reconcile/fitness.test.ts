@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { measureFitness } from '../../src/reconcile/fitness.js';
-import { unknown } from '../../src/state/observed/known.js';
+import { unknown } from '#core/state/observed/known.js';
+import { measureFitness } from '#engine/reconcile/fitness.js';
 import { stop } from '../model/events.js';
 import { desiredOf, fleetOf, observeFleet } from '../model/run.js';
 import { withHost } from '../model/support.js';

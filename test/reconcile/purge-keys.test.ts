@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { failed, OK } from '../../src/operations/step-result.js';
-import { observe } from '../../src/reconcile/observe/observe-cluster.js';
-import { assessPurge, executePurge } from '../../src/reconcile/purge-keys.js';
-import { readStatus } from '../../src/reconcile/status/read-status.js';
-import { known, unknown } from '../../src/state/observed/known.js';
-import { NO_LEFTOVER_KEYS } from '../../src/state/purge-keys.js';
+import { failed, OK } from '#core/operations/step-result.js';
+import { known, unknown } from '#core/state/observed/known.js';
+import { NO_LEFTOVER_KEYS } from '#core/state/purge-keys.js';
+import { observe } from '#engine/reconcile/observe/observe-cluster.js';
+import { assessPurge, executePurge } from '#engine/reconcile/purge-keys.js';
+import { readStatus } from '#engine/reconcile/status/read-status.js';
 import { Simulation } from '../model/clients.js';
 import { powerOff } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';

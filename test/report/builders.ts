@@ -1,10 +1,10 @@
-import type { Change } from '../../src/fleet/diff/change.js';
-import type { Cluster, ClusterSettings, Host, Role } from '../../src/fleet/fleet.js';
-import { declaredGoals } from '../../src/plan/outline/goals.js';
-import { NO_IMPACT } from '../../src/plan/outline/impact.js';
-import type { ClusterPlan, Plan } from '../../src/plan/plan.js';
-import type { PlannedStep } from '../../src/plan/planned-step.js';
-import type { RunReport } from '../../src/report/run-report.js';
+import type { Change } from '#core/fleet/diff/change.js';
+import type { Cluster, ClusterSettings, Host, Role } from '#core/fleet/fleet.js';
+import { declaredGoals } from '#core/plan/outline/goals.js';
+import { NO_IMPACT } from '#core/plan/outline/impact.js';
+import type { ClusterPlan, Plan } from '#core/plan/plan.js';
+import type { PlannedStep } from '#core/plan/planned-step.js';
+import type { RunReport } from '#core/report/run-report.js';
 
 export const HEAD = 'c0ffee00c0ffee00c0ffee00c0ffee00c0ffee00';
 export const BASE = 'ba5eba11ba5eba11ba5eba11ba5eba11ba5eba11';

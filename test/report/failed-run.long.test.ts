@@ -2,7 +2,7 @@
 // state of the cluster, and at most two choices. `summary/interruption.test.ts` has the cases that need no hosts.
 
 import { describe, expect, test } from 'vitest';
-import type { Action } from '../../src/operations/step.js';
+import type { Action } from '#core/operations/step.js';
 import { Operator } from '../docs/samples/operator.js';
 import { markdownOf } from '../helpers/check-text.js';
 import { crashLoop, loseDatastore, onSqlite } from '../model/events.js';

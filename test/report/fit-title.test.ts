@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitTitle } from '../../src/report/fit-title.js';
+import { fitTitle } from '#core/report/fit-title.js';
 
 const LONG = 'very '.repeat(50);
 const HOSTS = Array.from({ length: 9 }, (_, index) => `mac-mini-${index}.office.example.ts.net`);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Refusal } from '../../src/operations/refusal.js';
-import type { ClusterPlan } from '../../src/plan/plan.js';
-import { buildDocument } from '../../src/report/document.js';
-import { LIMITS, toMarkdown } from '../../src/report/formats/markdown.js';
-import { planToJson } from '../../src/report/formats/plan-json.js';
-import { toTerminal } from '../../src/report/formats/terminal.js';
-import { groupFindings } from '../../src/report/group-findings.js';
+import type { Refusal } from '#core/operations/refusal.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
+import { buildDocument } from '#core/report/document.js';
+import { LIMITS, toMarkdown } from '#core/report/formats/markdown.js';
+import { planToJson } from '#core/report/formats/plan-json.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
+import { groupFindings } from '#core/report/group-findings.js';
 import { clusterOf, clusterPlanOf, hostOf, planOf, reportOf } from './builders.js';
 
 const refusal = (host: string, message = `sudo failed on ${host}.`): Refusal => ({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { checkRunOutput, renderComment, renderIssue } from '../../src/github/publish.js';
-import type { Line } from '../../src/report/block.js';
-import { LIMITS, toMarkdown } from '../../src/report/formats/markdown.js';
-import { omitTitle } from '../../src/report/omit-title.js';
+import { checkRunOutput, renderComment, renderIssue } from '#adapters/github/publish.js';
+import type { Line } from '#core/report/block.js';
+import { LIMITS, toMarkdown } from '#core/report/formats/markdown.js';
+import { omitTitle } from '#core/report/omit-title.js';
 import { clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from './builders.js';
 
 const below = (title: string, lines: Line[], hasHeadline = false): string =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { phaseEndedBy } from '../../src/report/progress-phases.js';
+import { phaseEndedBy } from '#core/report/progress-phases.js';
 import { stop } from '../model/events.js';
 import { fleetOf } from '../model/run.js';
 import { runOnModel } from '../model/support.js';

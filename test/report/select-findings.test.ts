@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { NOTE_CODES, REFUSAL_CODES } from '../../src/operations/refusal.js';
-import { APPLY, remedyOf } from '../../src/operations/remedy.js';
-import { buildDocument } from '../../src/report/document.js';
-import { LIMITS, toMarkdown } from '../../src/report/formats/markdown.js';
-import { toTerminal } from '../../src/report/formats/terminal.js';
-import type { RunReport } from '../../src/report/run-report.js';
-import { buildTerminalReport } from '../../src/report/terminal-report.js';
+import { NOTE_CODES, REFUSAL_CODES } from '#core/operations/refusal.js';
+import { APPLY, remedyOf } from '#core/operations/remedy.js';
+import { buildDocument } from '#core/report/document.js';
+import { LIMITS, toMarkdown } from '#core/report/formats/markdown.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
+import type { RunReport } from '#core/report/run-report.js';
+import { buildTerminalReport } from '#core/report/terminal-report.js';
 import { clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from './builders.js';
 
 const remedy = remedyOf(APPLY);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { buildTerminalReport } from '../../src/report/terminal-report.js';
-import { computeVerdict } from '../../src/report/verdict.js';
+import { buildTerminalReport } from '#core/report/terminal-report.js';
+import { computeVerdict } from '#core/report/verdict.js';
 import { clusterPlanOf, planOf, reportOf } from './builders.js';
 
 const refusals = [{ code: 'taken-out', message: 'mini3 is taken out.', hosts: ['mini3'] }];

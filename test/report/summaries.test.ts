@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { withContinuityProblems } from '../../src/fleet/diff/continuity.js';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { lineText } from '../../src/report/block.js';
-import type { RunReport } from '../../src/report/run-report.js';
-import { drawTimeline } from '../../src/report/sections/timeline.js';
-import { listSummaryLines } from '../../src/report/summary/summary.js';
-import type { Intent } from '../../src/state/cluster-state.js';
+import { withContinuityProblems } from '#core/fleet/diff/continuity.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { lineText } from '#core/report/block.js';
+import type { RunReport } from '#core/report/run-report.js';
+import { drawTimeline } from '#core/report/sections/timeline.js';
+import { listSummaryLines } from '#core/report/summary/summary.js';
+import type { Intent } from '#core/state/cluster-state.js';
 import { INTENT } from '../model/requests.js';
 
 // The summary for each kind of edit. The expected text is in summaries.md.

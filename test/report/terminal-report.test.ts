@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { toFailure } from '../../src/commands/execution/failures.js';
-import { Progress } from '../../src/commands/progress/progress.js';
-import type { Logger } from '../../src/messages/logger.js';
-import type { ClusterPlan } from '../../src/plan/plan.js';
-import { toTerminal } from '../../src/report/formats/terminal.js';
-import type { RunReport } from '../../src/report/run-report.js';
-import { buildTerminalReport } from '../../src/report/terminal-report.js';
-import { phaseView } from '../../src/terminal/live-progress.js';
+import type { Logger } from '#core/messages/logger.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
+import type { RunReport } from '#core/report/run-report.js';
+import { buildTerminalReport } from '#core/report/terminal-report.js';
+import { toFailure } from '#engine/commands/execution/failures.js';
+import { Progress } from '#engine/commands/progress/progress.js';
+import { phaseView } from '#workstation/terminal/live-progress.js';
 import type { Scenario } from '../model/apply.js';
 import { runOnModel } from '../model/support.js';
 

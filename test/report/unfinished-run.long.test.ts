@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { adviseRetry, toFailure } from '../../src/commands/execution/failures.js';
-import { checkRunOutput } from '../../src/github/publish.js';
-import type { ClusterPlan } from '../../src/plan/plan.js';
-import { describePurpose } from '../../src/report/summary/purpose.js';
+import { checkRunOutput } from '#adapters/github/publish.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
+import { describePurpose } from '#core/report/summary/purpose.js';
+import { adviseRetry, toFailure } from '#engine/commands/execution/failures.js';
 import { applyToModel } from '../model/apply.js';
 import { advance } from '../model/clients.js';
 import type { State } from '../model/fleet.js';

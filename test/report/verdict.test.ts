@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ClusterPlan, Plan } from '../../src/plan/plan.js';
-import type { StepState } from '../../src/plan/planned-step.js';
-import type { RunReport } from '../../src/report/run-report.js';
-import { computeVerdict, type Result } from '../../src/report/verdict.js';
+import type { ClusterPlan, Plan } from '#core/plan/plan.js';
+import type { StepState } from '#core/plan/planned-step.js';
+import type { RunReport } from '#core/report/run-report.js';
+import { computeVerdict, type Result } from '#core/report/verdict.js';
 import { clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from './builders.js';
 
 const steps = (...states: readonly StepState[]): Partial<ClusterPlan> => {

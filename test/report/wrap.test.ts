@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { wrap } from '../../src/report/formats/paragraph.js';
-import { toTerminal } from '../../src/report/formats/terminal.js';
+import { wrap } from '#core/report/formats/paragraph.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
 
 test('a quoted command stays on one line, so that it can be pasted', () => {
   const command = '"cd ~/.github-runner && docker compose build k3s"';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { UserError } from '../../src/messages/errors.js';
-import { listSecretInputs } from '../../src/settings/secret-inputs.js';
-import { readSettings } from '../../src/settings/settings.js';
+import { UserError } from '#core/messages/errors.js';
+import { listSecretInputs } from '#core/settings/secret-inputs.js';
+import { readSettings } from '#core/settings/settings.js';
 
 const read = (inputs: Readonly<Record<string, string>>) => readSettings((name) => inputs[name] ?? '');
 

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import * as keepAwakeModule from '../../src/system/keep-awake.js';
+import * as keepAwakeModule from '#adapters/os/keep-awake.js';
 import { adopted } from '../commands/five-hosts.js';
 import { isAlive, temporaryFolder } from '../helpers/temporary.js';
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { despiteOutage } from '../../src/cluster/kubectl/api-outage.js';
-import { poll } from '../../src/cluster/kubectl/poll.js';
-import { failed } from '../../src/operations/step-result.js';
-import { runningTime, runningTimeout, watchForSleep } from '../../src/system/running-time.js';
+import { despiteOutage } from '#adapters/kubernetes/kubectl/api-outage.js';
+import { poll } from '#adapters/kubernetes/kubectl/poll.js';
+import { runningTime, runningTimeout, watchForSleep } from '#adapters/os/running-time.js';
+import { failed } from '#core/operations/step-result.js';
 import { until } from '../cluster/fake-cluster.js';
 
 const HOUR = 3_600_000;

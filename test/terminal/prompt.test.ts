@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ask } from '../../src/terminal/prompt.js';
+import { ask } from '#workstation/terminal/prompt.js';
 
 test('a terminal that is closed during a question gives no answer', async () => {
   onTestFinished(() => void vi.restoreAllMocks());

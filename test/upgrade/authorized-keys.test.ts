@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { remoteScript } from '../../src/hosts/remote/script.js';
-import { keyLine, keyTag } from '../../src/init/access/authorized-keys.js';
-import { isBarePublicKey } from '../../src/init/access/workflow-key.js';
-import { namesFor } from '../../src/init/workflow/workflow-names.js';
+import { remoteScript } from '#adapters/hosts/remote/script.js';
+import { keyLine, keyTag } from '#workstation/init/access/authorized-keys.js';
+import { isBarePublicKey } from '#workstation/init/access/workflow-key.js';
+import { namesFor } from '#workstation/init/workflow/workflow-names.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { AUTHORIZED_KEYS, WORKFLOW_KEY } from './releases.js';
 
@@ -25,7 +25,7 @@ test.each(AUTHORIZED_KEYS)('the line of 056beeb is kept, and found by its tag or
   const TAG = keyTag(names, 'Octo/Fleet');
   const edit = (constants: object): string => {
     writeFileSync(file, before);
-    const input = remoteScript('init/access/authorized-keys.sh', { TAG, MAY_CREATE: 'true', ...constants });
+    const input = remoteScript('workstation/init/access/authorized-keys.sh', { TAG, MAY_CREATE: 'true', ...constants });
     execFileSync('sh', ['-s', home], { input });
     return readFileSync(file, 'utf8');
   };

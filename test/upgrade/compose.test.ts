@@ -1,11 +1,11 @@
 import { chmod, lstat, mkdir, readdir, readFile, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { asset } from '../../src/assets.js';
-import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose/env.js';
-import { removeManagedFilesScript } from '../../src/hosts/compose/files.js';
-import { inspectScript, parseProject } from '../../src/hosts/compose/inspect-project.js';
-import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '../../src/hosts/format-migration/compose.js';
+import { editsForJoinUrl, editsForRole } from '#adapters/hosts/compose/env.js';
+import { removeManagedFilesScript } from '#adapters/hosts/compose/files.js';
+import { inspectScript, parseProject } from '#adapters/hosts/compose/inspect-project.js';
+import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '#adapters/hosts/format-migration/compose.js';
+import { asset } from '#assets.js';
 import { tryCommand } from '../helpers/command.js';
 import { sketchFleet } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';

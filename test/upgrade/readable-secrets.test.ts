@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { readableSecrets } from '../../src/hosts/format-migration/readable-secrets.js';
-import { inspectMachine } from '../../src/hosts/systemd/inspect.js';
-import { buildObservation } from '../../src/hosts/systemd/observation.js';
-import { systemd } from '../../src/hosts/systemd/runtime.js';
-import { makePlan } from '../../src/plan/make-plan.js';
-import { selectFindings } from '../../src/report/select-findings.js';
-import type { ReachedHost } from '../../src/state/observed/host.js';
+import { readableSecrets } from '#adapters/hosts/format-migration/readable-secrets.js';
+import { inspectMachine } from '#adapters/hosts/systemd/inspect.js';
+import { buildObservation } from '#adapters/hosts/systemd/observation.js';
+import { systemd } from '#adapters/hosts/systemd/runtime.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { selectFindings } from '#core/report/select-findings.js';
+import type { ReachedHost } from '#core/state/observed/host.js';
 import { CONFIG, DATA, machineOf, type Setup, UNITS } from '../hosts/systemd/machine.js';
 import { withMachine } from '../model/fleet.js';
 import { INTENT } from '../model/requests.js';

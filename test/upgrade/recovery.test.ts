@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRecoveryFiles } from '../../src/hosts/recovery/files.js';
+import { parseRecoveryFiles } from '#adapters/hosts/recovery/files.js';
 import { RECOVERY_FILES, ROLE_DIRECTORY } from './releases.js';
 
 test('the recovery files of 8edb098 are read whole', () => {

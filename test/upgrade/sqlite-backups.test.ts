@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { keysArguments, parseKeys } from '../../src/hosts/purge-keys.js';
-import { remoteScript } from '../../src/hosts/remote/script.js';
+import { keysArguments, parseKeys } from '#adapters/hosts/purge-keys.js';
+import { remoteScript } from '#adapters/hosts/remote/script.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { SQLITE_BACKUPS } from './releases.js';
 
@@ -23,7 +23,7 @@ async function server() {
 
 test('a new backup displaces the oldest one of 056beeb, and its partial copy', async () => {
   const { dataDir, sh } = await server();
-  const script = `sync() { :; }\n${remoteScript('hosts/data-directory/sqlite-copy.sh')}`;
+  const script = `sync() { :; }\n${remoteScript('adapters/hosts/data-directory/sqlite-copy.sh')}`;
   for (const operation of ['check', 'copy', 'publish']) sh(script, `${dataDir}/server`, operation, '20260501T120000Z');
   expect(sh('cd disk && find fleet-role-* -type f').trim().split('\n').sort()).toEqual([
     ...SQLITE_BACKUPS.filter((path) => /20260201|20260301/.test(path)),
@@ -41,7 +41,7 @@ test('purge-keys deletes the backups of 056beeb, which contain the token', async
 
 test('no backup of 056beeb is displaced while the way back needs it', async () => {
   const { dataDir, sh } = await server();
-  const script = `sync() { :; }\n${remoteScript('hosts/data-directory/sqlite-copy.sh')}`;
+  const script = `sync() { :; }\n${remoteScript('adapters/hosts/data-directory/sqlite-copy.sh')}`;
   for (const operation of ['check', 'copy', 'publish'])
     sh(script, `${dataDir}/server`, operation, '20260501T120000Z', 'keep');
   expect(sh('ls -d disk/fleet-role-backup-*').trim().split('\n')).toHaveLength(4);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readEarlierRuns } from '../../src/github/earlier-runs.js';
-import { isRecordOf, withHostNames } from '../../src/github/state-record.js';
-import { listMarked } from '../../src/state/state-record.js';
+import { readEarlierRuns } from '#adapters/github/earlier-runs.js';
+import { isRecordOf, withHostNames } from '#adapters/github/state-record.js';
+import { listMarked } from '#core/state/state-record.js';
 import { CHECK_RUN } from './releases.js';
 
 const HOSTS = ['mini1', 'mini2', 'mini3', 'mini4', 'mini5'];

@@ -1,9 +1,9 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { inspectScript, parseProject } from '../../src/hosts/compose/inspect-project.js';
-import { STORAGE_SCRIPT } from '../../src/hosts/compose/volumes/helper-container.js';
-import { observeStorage } from '../../src/hosts/compose/volumes/owning-role.js';
+import { inspectScript, parseProject } from '#adapters/hosts/compose/inspect-project.js';
+import { STORAGE_SCRIPT } from '#adapters/hosts/compose/volumes/helper-container.js';
+import { observeStorage } from '#adapters/hosts/compose/volumes/owning-role.js';
 import { tryCommand } from '../helpers/command.js';
 import { sketchFleet } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,5 +1,5 @@
 import { script } from '@bomb.sh/tab';
-import { asset } from '../../assets.js';
+import { asset } from '#assets.js';
 
 export const SHELLS: readonly string[] = ['bash', 'zsh', 'fish'];
 

@@ -2,10 +2,10 @@
 // An answer has a line for each suggestion, and ends with a directive, such as `:0` for "offer files".
 
 import { type Command, type Complete, RootCommand, ShellCompDirective } from '@bomb.sh/tab';
-import { NETWORKS } from '../../init/workflow/network.js';
-import { IGNORABLE_CHECKS } from '../../preflight/check.js';
-import { DRAIN_MODES } from '../../settings/settings.js';
-import { PATH_OPTIONS } from '../../workstation/options.js';
+import { IGNORABLE_CHECKS } from '#core/preflight/check.js';
+import { DRAIN_MODES } from '#core/settings/settings.js';
+import { PATH_OPTIONS } from '#workstation/environment/options.js';
+import { NETWORKS } from '#workstation/init/workflow/network.js';
 import { createProgram, describeOption, optionsOf } from '../program.js';
 import { SHELLS } from './script.js';
 

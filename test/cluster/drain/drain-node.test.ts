@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ClusterOptions } from '../../../src/cluster/options.js';
-import { failed, OK } from '../../../src/operations/step-result.js';
+import type { ClusterOptions } from '#adapters/kubernetes/options.js';
+import { failed, OK } from '#core/operations/step-result.js';
 import { FakeCluster, N1, N2, until } from '../fake-cluster.js';
 import { putBudget, putPod } from '../objects.js';
 

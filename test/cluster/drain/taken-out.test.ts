@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { parseTakenOut } from '../../../src/cluster/nodes/annotations.js';
-import { OK } from '../../../src/operations/step-result.js';
+import { parseTakenOut } from '#adapters/kubernetes/nodes/annotations.js';
+import { OK } from '#core/operations/step-result.js';
 import { FakeCluster, N1, until } from '../fake-cluster.js';
 import { putPod, READY } from '../objects.js';
 

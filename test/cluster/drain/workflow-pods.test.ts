@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { failed, OK } from '../../../src/operations/step-result.js';
+import { failed, OK } from '#core/operations/step-result.js';
 import { applyToModel } from '../../model/apply.js';
 import { FakeCluster, N1, N2, until } from '../fake-cluster.js';
 import { putPod } from '../objects.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { saveSnapshot } from '../../../src/cluster/etcd/snapshot.js';
-import type { KubectlCall, KubectlResult } from '../../../src/cluster/kubectl/kubectl.js';
+import { saveSnapshot } from '#adapters/kubernetes/etcd/snapshot.js';
+import type { KubectlCall, KubectlResult } from '#adapters/kubernetes/kubectl/kubectl.js';
 
 const OWN = [1, 2, 3, 4, 5, 6, 7].map((second) => `fleet-role-n1-170000000${second}`);
 const OTHERS = ['etcd-snapshot-n1-1600000000', 'fleet-role-before-upgrade-n1-1600000000', 'on-demand-n1-1800000000'];

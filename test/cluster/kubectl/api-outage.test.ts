@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ClusterLock } from '../../../src/cluster/lock/cluster-lock.js';
-import { failed, OK } from '../../../src/operations/step-result.js';
-import { NO_PENDING_WORK } from '../../../src/state/observed/last-applied-record.js';
+import type { ClusterLock } from '#adapters/kubernetes/lock/cluster-lock.js';
+import { failed, OK } from '#core/operations/step-result.js';
+import { NO_PENDING_WORK } from '#core/state/observed/last-applied-record.js';
 import { FakeCluster, N1, N2, until } from '../fake-cluster.js';
 
 let cluster: FakeCluster;

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { Servers } from '../../../src/cluster/kubectl/failover.js';
-import { type Kubectl, kubectlOn } from '../../../src/cluster/kubectl/kubectl.js';
-import { observeServer } from '../../../src/cluster/observe.js';
-import type { Connection, Result } from '../../../src/hosts/ssh/connection.js';
-import { failed, OK } from '../../../src/operations/step-result.js';
+import type { Connection, Result } from '#adapters/hosts/ssh/connection.js';
+import { Servers } from '#adapters/kubernetes/kubectl/failover.js';
+import { type Kubectl, kubectlOn } from '#adapters/kubernetes/kubectl/kubectl.js';
+import { observeServer } from '#adapters/kubernetes/observe.js';
+import { failed, OK } from '#core/operations/step-result.js';
 import { FakeCluster, N1, N2 } from '../fake-cluster.js';
 
 /** Runs scripts in a real local shell. */

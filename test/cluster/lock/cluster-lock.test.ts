@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AcquireResult, ClusterLock } from '../../../src/cluster/lock/cluster-lock.js';
-import type { ClusterOptions } from '../../../src/cluster/options.js';
-import { failed, OK } from '../../../src/operations/step-result.js';
+import type { AcquireResult, ClusterLock } from '#adapters/kubernetes/lock/cluster-lock.js';
+import type { ClusterOptions } from '#adapters/kubernetes/options.js';
+import { failed, OK } from '#core/operations/step-result.js';
 import { FakeCluster, N1, N2, until } from '../fake-cluster.js';
 import { putPod, READY } from '../objects.js';
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { OK } from '../../../src/operations/step-result.js';
+import { OK } from '#core/operations/step-result.js';
 import { FakeCluster, N1, until } from '../fake-cluster.js';
 
 test("an upgrade's wait outlasts a Node status that lags behind the heartbeat", async () => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { failed, OK } from '../../../src/operations/step-result.js';
+import { failed, OK } from '#core/operations/step-result.js';
 import { FakeCluster, N1, until } from '../fake-cluster.js';
 import { type PodOptions, putDnsDeployment, putDnsPod, putPod, READY, waiting } from '../objects.js';
 

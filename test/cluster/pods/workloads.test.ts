@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CheckCode } from '../../../src/preflight/check.js';
-import { checkWorkloads } from '../../../src/preflight/pods/workloads.js';
-import type { DisruptedNode } from '../../../src/state/pods/workloads.js';
+import type { CheckCode } from '#core/preflight/check.js';
+import { checkWorkloads } from '#core/preflight/pods/workloads.js';
+import type { DisruptedNode } from '#core/state/pods/workloads.js';
 import { FakeCluster, N1 } from '../fake-cluster.js';
 import { putBudget, putDnsPod, putPod, READY } from '../objects.js';
 

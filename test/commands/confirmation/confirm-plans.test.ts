@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { confirmPlans, limitToConfirmed } from '../../../src/commands/confirmation/confirm-plans.js';
-import type { Step } from '../../../src/operations/step.js';
+import type { Step } from '#core/operations/step.js';
+import { confirmPlans, limitToConfirmed } from '#engine/commands/confirmation/confirm-plans.js';
 
 const drain = (host: string): Step => ({ action: 'drain', waits: true, host, why: '' });
 const restart = (host: string): Step => ({ action: 'restart-service', role: 'server', host, why: '' });

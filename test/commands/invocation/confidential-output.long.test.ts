@@ -3,22 +3,22 @@ import { tmpdir } from 'node:os';
 import { Vault } from 'ansible-vault';
 import fc from 'fast-check';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { run } from '../../../src/commands/invocation/dispatch.js';
-import { COLLECTION_VARIABLES, PREFIX } from '../../../src/fleet/variables.js';
-import * as gitModule from '../../../src/git/repository.js';
-import { readEvent } from '../../../src/github/events.js';
-import { checkRunOutput } from '../../../src/github/publish.js';
-import * as hostsModule from '../../../src/hosts/hosts.js';
-import { redactSecrets } from '../../../src/hosts/remote/redact-secrets.js';
-import { loginFailure } from '../../../src/hosts/ssh/failures.js';
-import { Inventory } from '../../../src/inventory/inventory.js';
-import * as sopsModule from '../../../src/loading/secrets/decrypt-sops.js';
-import { shellWords } from '../../../src/operations/remedy.js';
-import { buildDocument } from '../../../src/report/document.js';
-import { buildAnnotations } from '../../../src/report/formats/annotations.js';
-import { planToJson } from '../../../src/report/formats/plan-json.js';
-import { buildTerminalReport } from '../../../src/report/terminal-report.js';
-import { readSettings } from '../../../src/settings/settings.js';
+import * as gitModule from '#adapters/git/repository.js';
+import { readEvent } from '#adapters/github/events.js';
+import { checkRunOutput } from '#adapters/github/publish.js';
+import * as hostsModule from '#adapters/hosts/hosts.js';
+import { redactSecrets } from '#adapters/hosts/remote/redact-secrets.js';
+import { loginFailure } from '#adapters/hosts/ssh/failures.js';
+import { COLLECTION_VARIABLES, PREFIX } from '#core/fleet/variables.js';
+import { Inventory } from '#core/inventory/inventory.js';
+import { shellWords } from '#core/operations/remedy.js';
+import { buildDocument } from '#core/report/document.js';
+import { buildAnnotations } from '#core/report/formats/annotations.js';
+import { planToJson } from '#core/report/formats/plan-json.js';
+import { buildTerminalReport } from '#core/report/terminal-report.js';
+import { readSettings } from '#core/settings/settings.js';
+import { run } from '#engine/commands/invocation/dispatch.js';
+import * as sopsModule from '#engine/revisions/secrets/decrypt-sops.js';
 import { commitOf } from '../../helpers/commit-files.js';
 import { pullRequestEvent } from '../../helpers/events.js';
 import { validPlan } from '../../helpers/plan-schema.js';
@@ -100,9 +100,9 @@ const COMMANDS = [{}, { mode: 'explain', host: 'n4' }, OBSERVE];
 async function variablesRead() {
   const lookups = vi.spyOn(Inventory.prototype, 'defines');
   for (const layout of Object.keys(LAYOUTS)) await outputsOf(commitsOf(layout, {}));
-  const source = readdirSync('src/fleet', { recursive: true })
+  const source = readdirSync('src/core/fleet', { recursive: true })
     .filter((path) => path.endsWith('.ts'))
-    .map((path) => readFileSync(`src/fleet/${path}`, 'utf8'))
+    .map((path) => readFileSync(`src/core/fleet/${path}`, 'utf8'))
     .join('');
   const short = source.match(/(?<=\$\{PREFIX\}|prefixed\('|textOf\(host, ')\w+/g);
   const names = [...lookups.mock.calls.flat(), ...[...short, ...COLLECTION_VARIABLES].map((each) => PREFIX + each)];

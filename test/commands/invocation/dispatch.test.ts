@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { UserError } from '../../../src/messages/errors.js';
+import { UserError } from '#core/messages/errors.js';
 import { command } from '../../helpers/command.js';
 import { GitRepository } from '../../helpers/git-server.js';
 import { type RunHere, runHere } from '../../helpers/run-here.js';

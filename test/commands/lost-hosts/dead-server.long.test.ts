@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { observeWorkloads } from '../../../src/cluster/pods/workloads.js';
+import { observeWorkloads } from '#adapters/kubernetes/pods/workloads.js';
 import { FakeCluster, N1 } from '../../cluster/fake-cluster.js';
 import { putPod, READY } from '../../cluster/objects.js';
 import { Session } from '../../docs/session.js';

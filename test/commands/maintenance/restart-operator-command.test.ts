@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { readPassword } from '../../../src/cli/passwords.js';
-import { runOperatorCommand } from '../../../src/commands/maintenance/restart-operator-command.js';
-import { failed, OK } from '../../../src/operations/step-result.js';
+import { readPassword } from '#cli/passwords.js';
+import { failed, OK } from '#core/operations/step-result.js';
+import { runOperatorCommand } from '#engine/commands/maintenance/restart-operator-command.js';
 import { until } from '../../helpers/command.js';
 import { RecordingLogger } from '../../helpers/recording-logger.js';
 

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { toFailure } from '../../../src/commands/execution/failures.js';
-import { type Activity, Progress, type ProgressView } from '../../../src/commands/progress/progress.js';
-import { createStepLog } from '../../../src/commands/progress/progress-log.js';
-import type { Logger } from '../../../src/messages/logger.js';
-import type { ClusterPlan } from '../../../src/plan/plan.js';
-import type { RunReport } from '../../../src/report/run-report.js';
-import { formatLiveText, phaseView } from '../../../src/terminal/live-progress.js';
+import type { Logger } from '#core/messages/logger.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
+import type { RunReport } from '#core/report/run-report.js';
+import { toFailure } from '#engine/commands/execution/failures.js';
+import { type Activity, Progress, type ProgressView } from '#engine/commands/progress/progress.js';
+import { createStepLog } from '#engine/commands/progress/progress-log.js';
+import { formatLiveText, phaseView } from '#workstation/terminal/live-progress.js';
 import { runOnModel } from '../../model/support.js';
 
 const TIMEOUTS = { drainTimeout: 3600, stepTimeout: 600 };

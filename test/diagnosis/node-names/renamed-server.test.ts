@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { PLAIN_NODE } from '../../../src/state/observed/cluster.js';
-import { known } from '../../../src/state/observed/known.js';
+import { PLAIN_NODE } from '#core/state/observed/cluster.js';
+import { known } from '#core/state/observed/known.js';
 import { stop } from '../../model/events.js';
 import { type State, withMachine } from '../../model/fleet.js';
 import { followAdvice } from '../../model/operator.js';

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { known, valueOr } from '../../../src/state/observed/known.js';
-import * as wait from '../../../src/system/wait.js';
+import * as wait from '#adapters/os/wait.js';
+import { known, valueOr } from '#core/state/observed/known.js';
 import { adopted, flat } from '../../commands/five-hosts.js';
 import type { Session } from '../../docs/session.js';
 import { crashLoop, stop } from '../../model/events.js';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { hostKeyFailure, loginFailure } from '../../../src/hosts/ssh/failures.js';
+import { hostKeyFailure, loginFailure } from '#adapters/hosts/ssh/failures.js';
 import { powerOff } from '../../model/events.js';
 import { blocks } from '../markdown.js';
 import { minis, testPage, testSpecialCase, testTask } from './operator.js';

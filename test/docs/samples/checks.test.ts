@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { observeWorkloads } from '../../../src/cluster/pods/workloads.js';
+import { observeWorkloads } from '#adapters/kubernetes/pods/workloads.js';
 import { FakeCluster, N1 } from '../../cluster/fake-cluster.js';
 import { putPod, READY } from '../../cluster/objects.js';
 import { minis, testSpecialCase } from './operator.js';

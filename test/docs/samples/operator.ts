@@ -13,7 +13,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type Document, parseDocument, type YAMLMap } from 'yaml';
-import type { Role } from '../../../src/fleet/fleet.js';
+import type { Role } from '#core/fleet/fleet.js';
 import type { Form } from '../../init/workflow/workflow-inputs.js';
 import type { Hooks } from '../../model/clients.js';
 import { withContainers } from '../../model/containers.js';

@@ -1,7 +1,7 @@
 import { expect, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
-import * as commandModule from '../../../src/commands/maintenance/restart-operator-command.js';
-import { OK } from '../../../src/operations/step-result.js';
+import { OK } from '#core/operations/step-result.js';
+import * as commandModule from '#engine/commands/maintenance/restart-operator-command.js';
 import { guideRecipe, guideRecipeInputs } from '../../helpers/playbooks.js';
 import type { Simulation } from '../../model/clients.js';
 import { playbook } from '../../model/events.js';
@@ -11,7 +11,7 @@ import { minis, type Operator, testTask } from './operator.js';
 
 /** The workflow from `init`, with the manual's inputs for this command. */
 function workflowWith(command: string): string {
-  const workflow = parse(read('src/init/workflow/workflow.yml'));
+  const workflow = parse(read('src/workstation/init/workflow/workflow.yml'));
   const inputs = blocks('yaml', read('docs/reference/playbooks.md'))[0].replace('COMMAND', () => command);
   Object.assign(workflow.jobs.hosts.steps.at(-1).with, parse(inputs));
   return stringify(workflow, { lineWidth: 0 });

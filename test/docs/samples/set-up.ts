@@ -2,11 +2,11 @@
 // because this is only a sample: test/e2e/init-github.e2e.ts tests the steps with the real gh and sshd.
 
 import { vi } from 'vitest';
-import * as authorizedKeys from '../../../src/init/access/authorized-keys.js';
-import * as knownHosts from '../../../src/init/access/known-hosts.js';
-import * as workflowKey from '../../../src/init/access/workflow-key.js';
-import * as workflowRuns from '../../../src/init/pull-request/workflow-runs.js';
-import { GitHubRepository } from '../../../src/workstation/github-cli.js';
+import { GitHubRepository } from '#workstation/environment/github-cli.js';
+import * as authorizedKeys from '#workstation/init/access/authorized-keys.js';
+import * as knownHosts from '#workstation/init/access/known-hosts.js';
+import * as workflowKey from '#workstation/init/access/workflow-key.js';
+import * as workflowRuns from '#workstation/init/pull-request/workflow-runs.js';
 import type { Session } from '../session.js';
 
 export function runSetUp(session: Session, options = ''): Promise<string> {

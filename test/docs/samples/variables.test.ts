@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CURRENT_VARIABLES, VERSION_VARIABLES } from '../../../src/fleet/variables.js';
+import { CURRENT_VARIABLES, VERSION_VARIABLES } from '#core/fleet/variables.js';
 import { blocks, read } from '../markdown.js';
 import { INVENTORY, unadopted } from './samples.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Comparison, compareClusters } from '../../../src/fleet/diff/compare-clusters.js';
-import type { Cluster } from '../../../src/fleet/fleet.js';
+import { type Comparison, compareClusters } from '#core/fleet/diff/compare-clusters.js';
+import type { Cluster } from '#core/fleet/fleet.js';
 import { sketchFleet, type Variables } from '../../helpers/inventory.js';
 
 /** Host names (on lines 10, 20, …), host variables and group variables. */

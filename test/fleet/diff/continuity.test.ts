@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { withContinuityProblems, withOrphanedVarsWarnings } from '../../../src/fleet/diff/continuity.js';
-import { readFleet } from '../../../src/fleet/read-fleet.js';
-import { unreadableCluster } from '../../../src/fleet/topology/clusters.js';
-import { planInputs } from '../../../src/plan/inputs/plan-inputs.js';
+import { withContinuityProblems, withOrphanedVarsWarnings } from '#core/fleet/diff/continuity.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { unreadableCluster } from '#core/fleet/topology/clusters.js';
+import { planInputs } from '#core/plan/inputs/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { ini, planEdit } from '../plan-edit.js';
 

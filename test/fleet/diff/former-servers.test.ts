@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { checkEdit } from '../../../src/fleet/diff/check-edit.js';
-import { declareClusters } from '../../../src/fleet/topology/clusters.js';
-import { CommitReader } from '../../../src/inventory/commit-reader.js';
-import { Inventory } from '../../../src/inventory/inventory.js';
+import { checkEdit } from '#core/fleet/diff/check-edit.js';
+import { declareClusters } from '#core/fleet/topology/clusters.js';
+import { CommitReader } from '#core/inventory/commit-reader.js';
+import { Inventory } from '#core/inventory/inventory.js';
 import { NO_INPUTS } from '../../helpers/commit-files.js';
 import type { Files } from '../../helpers/edits.js';
 import { encrypted } from '../../helpers/playbooks.js';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { doubtedHosts, proposePins } from '../../../src/fleet/discovery/propose-pins.js';
-import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { doubtedHosts, proposePins } from '#core/fleet/discovery/propose-pins.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { ini, planEdit } from '../plan-edit.js';

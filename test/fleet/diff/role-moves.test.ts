@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFleet } from '../../../src/fleet/read-fleet.js';
-import { type Base, planInputs } from '../../../src/plan/inputs/plan-inputs.js';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import type { ClusterPlan } from '../../../src/plan/plan.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { type Base, planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { INTENT } from '../../model/requests.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Cluster } from '../../../src/fleet/fleet.js';
-import { type FindInputs, readFleet } from '../../../src/fleet/read-fleet.js';
+import type { Cluster } from '#core/fleet/fleet.js';
+import { type FindInputs, readFleet } from '#core/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 /** Expands one line to an INI inventory. In `[master] a b=1 [node] c`, `b` is a variable of host `a`. */

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { proposePins } from '../../../src/fleet/discovery/propose-pins.js';
-import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { proposePins } from '#core/fleet/discovery/propose-pins.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { ini, planEdit } from '../plan-edit.js';
 

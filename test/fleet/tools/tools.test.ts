@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import {
-  adviseAgainstPlaybook,
-  declareVersion,
-  reinstallServer,
-  upgradeOneHost,
-} from '../../../src/fleet/tools/advice.js';
-import { TOOLS } from '../../../src/fleet/tools/tools.js';
-import { joinVariablesOf } from '../../../src/fleet/variables.js';
+import { adviseAgainstPlaybook, declareVersion, reinstallServer, upgradeOneHost } from '#core/fleet/tools/advice.js';
+import { TOOLS } from '#core/fleet/tools/tools.js';
+import { joinVariablesOf } from '#core/fleet/variables.js';
 import { read, sectionOf } from '../../docs/markdown.js';
 import type { Files } from '../../helpers/edits.js';
 import { encrypted, guideRecipe, guideSection, inlineVault } from '../../helpers/playbooks.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 /** An exadev.github_runner cluster and the roles that the collection assigns. */

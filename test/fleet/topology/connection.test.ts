@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Host } from '../../../src/fleet/fleet.js';
+import type { Host } from '#core/fleet/fleet.js';
 import { sketchFleet, type Variables } from '../../helpers/inventory.js';
 import { planEdit } from '../plan-edit.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeMoveEdit } from '../../../src/fleet/topology/move-edit.js';
+import { describeMoveEdit } from '#core/fleet/topology/move-edit.js';
 import { ini, planEdit } from '../plan-edit.js';
 
 const ROLE = 'github_runner_cluster_node_role';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { OWN_ADDRESS, TLS_SANS } from '../../../src/fleet/tools/collection-settings.js';
-import { INI } from '../../../src/inventory-editor/text/ini-variables.js';
+import { OWN_ADDRESS, TLS_SANS } from '#core/fleet/tools/collection-settings.js';
+import { INI } from '#workstation/inventory-editor/text/ini-variables.js';
 import { read } from '../../docs/markdown.js';
 import { inventoryText } from '../../helpers/inventory.js';
 import { planEdit } from '../plan-edit.js';

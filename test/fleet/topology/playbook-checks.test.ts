@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { lineText } from '../../../src/report/block.js';
-import { listSummaryLines } from '../../../src/report/summary/summary.js';
+import { lineText } from '#core/report/block.js';
+import { listSummaryLines } from '#core/report/summary/summary.js';
 import { inventoryText, type Variables } from '../../helpers/inventory.js';
 import { clusterPlanOf, planOf, reportOf } from '../../report/builders.js';
 import { ini, planEdit } from '../plan-edit.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withContinuityProblems } from '../../../src/fleet/diff/continuity.js';
-import type { ProblemCode } from '../../../src/messages/problem.js';
+import { withContinuityProblems } from '#core/fleet/diff/continuity.js';
+import type { ProblemCode } from '#core/messages/problem.js';
 import { sketchFleet, type Variables } from '../../helpers/inventory.js';
 
 type Hosts = Readonly<Record<string, Variables>>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { isOlderThan, parseK3sVersion } from '../../../src/fleet/k3s-version.js';
-import { checkUpgradePath } from '../../../src/fleet/upgrade/upgrade-path.js';
+import { isOlderThan, parseK3sVersion } from '#core/fleet/k3s-version.js';
+import { checkUpgradePath } from '#core/fleet/upgrade/upgrade-path.js';
 
 test.each([
   ['1.33.4-k3s1', 'v1.33.4+k3s1'],

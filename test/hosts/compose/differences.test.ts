@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Host } from '../../../src/fleet/fleet.js';
-import { parseProject } from '../../../src/hosts/compose/inspect-project.js';
-import { observeGuards, serverLeftovers } from '../../../src/hosts/compose/observation.js';
-import { ROLE_MOUNT } from '../../../src/hosts/compose/project.js';
+import { parseProject } from '#adapters/hosts/compose/inspect-project.js';
+import { observeGuards, serverLeftovers } from '#adapters/hosts/compose/observation.js';
+import { ROLE_MOUNT } from '#adapters/hosts/compose/project.js';
+import type { Host } from '#core/fleet/fleet.js';
 
 const RELEASED = readFileSync('test/upgrade/format-2/node-entrypoint.sh', 'utf8').trimEnd();
 

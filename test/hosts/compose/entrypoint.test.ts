@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { parseCriticalFlags } from '../../../src/fleet/critical-flags.js';
-import { composeWithEntrypoint } from '../../../src/hosts/compose/entrypoint.js';
-import { compose } from '../../../src/hosts/compose/runtime.js';
+import { composeWithEntrypoint } from '#adapters/hosts/compose/entrypoint.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
+import { parseCriticalFlags } from '#core/fleet/critical-flags.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type EnvVariable, editsForRole, type NodeSettings } from '../../../src/hosts/compose/env.js';
+import { type EnvVariable, editsForRole, type NodeSettings } from '#adapters/hosts/compose/env.js';
 
 const read = (text: string): EnvVariable[] =>
   text.split('\n').map((line, index) => {

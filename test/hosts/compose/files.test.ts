@@ -3,14 +3,14 @@ import { chmodSync, chownSync, existsSync, readdirSync, readFileSync, rmSync, st
 import { join } from 'node:path';
 import { assert, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { OVERRIDE } from '../../../src/fleet/tools/collection-override.js';
 import {
   classifyManagedFiles,
   installOverrideScript,
   removeManagedFilesScript,
   writeRoleFilesScript,
-} from '../../../src/hosts/compose/files.js';
-import { inspectScript, parseProject } from '../../../src/hosts/compose/inspect-project.js';
+} from '#adapters/hosts/compose/files.js';
+import { inspectScript, parseProject } from '#adapters/hosts/compose/inspect-project.js';
+import { OVERRIDE } from '#core/fleet/tools/collection-override.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { asset } from '../../../src/assets.js';
-import { parseTokenDigest, TOKEN_DIGEST } from '../../../src/hosts/probes/token-digest.js';
-import { known, unknown } from '../../../src/state/observed/known.js';
+import { parseTokenDigest, TOKEN_DIGEST } from '#adapters/hosts/probes/token-digest.js';
+import { asset } from '#assets.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import { WITH_SHA256SUM } from '../../helpers/platform.js';
 import { shells } from '../../node/shells.js';
 
@@ -18,7 +18,7 @@ const configOf = (services: object) =>
 describe.each(shells())('under $name', ({ command: [shell, ...options] }) => {
   function digestOf(environment: object) {
     const script = `compose() { cat; }\ndocker() { [ "$1" = image ] && echo id || token_digest token; }
-${WITH_SHA256SUM}${TOKEN_DIGEST}${asset('hosts/compose/image.sh')}load_service p k3s; inspect_image '' ''`;
+${WITH_SHA256SUM}${TOKEN_DIGEST}${asset('adapters/hosts/compose/image.sh')}load_service p k3s; inspect_image '' ''`;
     const input = configOf({ k3s: { environment }, 'k3s-agent': { environment: { K3S_TOKEN: 'other' } } });
     return parseTokenDigest(execFileSync(shell, [...options, '-c', script], { input }).toString(), 'token', 'none');
   }

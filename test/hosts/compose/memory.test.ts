@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { observe } from '../../../src/hosts/compose/observe.js';
-import { Inspections } from '../../../src/hosts/inspections.js';
+import { observe } from '#adapters/hosts/compose/observe.js';
+import { Inspections } from '#adapters/hosts/inspections.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { inspectScript, parseProject } from '../../../src/hosts/compose/inspect-project.js';
-import { compose } from '../../../src/hosts/compose/runtime.js';
-import { staleServerSettings } from '../../../src/hosts/compose/server-settings.js';
-import { createHosts } from '../../../src/hosts/hosts.js';
+import { inspectScript, parseProject } from '#adapters/hosts/compose/inspect-project.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
+import { staleServerSettings } from '#adapters/hosts/compose/server-settings.js';
+import { createHosts } from '#adapters/hosts/hosts.js';
 import { issue } from '../../helpers/certificates.js';
 import { factsFor } from '../../helpers/node-facts.js';
 import { desiredOf } from '../../model/run.js';

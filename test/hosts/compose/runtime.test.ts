@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { inspectProject } from '../../../src/hosts/compose/inspect-project.js';
-import { checkPublishedPorts } from '../../../src/hosts/compose/published-ports.js';
-import { compose } from '../../../src/hosts/compose/runtime.js';
-import { missingPeerAddress } from '../../../src/hosts/compose/server-settings.js';
-import { known } from '../../../src/state/observed/known.js';
+import { inspectProject } from '#adapters/hosts/compose/inspect-project.js';
+import { checkPublishedPorts } from '#adapters/hosts/compose/published-ports.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
+import { missingPeerAddress } from '#adapters/hosts/compose/server-settings.js';
+import { known } from '#core/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

@@ -1,11 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { CONTAINER_DATA_DIR } from '../../../src/hosts/compose/project.js';
-import { NO_SPACE, STORAGE_SCRIPT } from '../../../src/hosts/compose/volumes/helper-container.js';
-import { mountChange, storagePlaces, survives } from '../../../src/hosts/compose/volumes/mounts.js';
-import { observeStorage } from '../../../src/hosts/compose/volumes/owning-role.js';
-import { STORAGE } from '../../../src/state/volumes.js';
+import { CONTAINER_DATA_DIR } from '#adapters/hosts/compose/project.js';
+import { NO_SPACE, STORAGE_SCRIPT } from '#adapters/hosts/compose/volumes/helper-container.js';
+import { mountChange, storagePlaces, survives } from '#adapters/hosts/compose/volumes/mounts.js';
+import { observeStorage } from '#adapters/hosts/compose/volumes/owning-role.js';
+import { STORAGE } from '#core/state/volumes.js';
 import { isLinux } from '../../helpers/platform.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

@@ -11,10 +11,10 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { compose } from '../../../src/hosts/compose/runtime.js';
-import { checkImages } from '../../../src/preflight/starts.js';
-import { known } from '../../../src/state/observed/known.js';
-import * as waitModule from '../../../src/system/wait.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
+import * as waitModule from '#adapters/os/wait.js';
+import { checkImages } from '#core/preflight/starts.js';
+import { known } from '#core/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { PREVIOUS_IMAGE } from '../../upgrade/releases.js';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Role } from '../../../src/fleet/fleet.js';
-import { parseProbe } from '../../../src/hosts/compose/probe.js';
-import { buildObservation } from '../../../src/hosts/systemd/observation.js';
+import { parseProbe } from '#adapters/hosts/compose/probe.js';
+import { buildObservation } from '#adapters/hosts/systemd/observation.js';
+import type { Role } from '#core/fleet/fleet.js';
 import { issue } from '../../helpers/certificates.js';
 import { factsFor } from '../../helpers/node-facts.js';
 import { shells } from '../../node/shells.js';

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import * as projectModule from '../../../src/hosts/compose/inspect-project.js';
-import { compose } from '../../../src/hosts/compose/runtime.js';
-import { asFailure } from '../../../src/hosts/remote/command.js';
-import { systemd } from '../../../src/hosts/systemd/runtime.js';
-import { known } from '../../../src/state/observed/known.js';
-import * as waitModule from '../../../src/system/wait.js';
+import * as projectModule from '#adapters/hosts/compose/inspect-project.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
+import { asFailure } from '#adapters/hosts/remote/command.js';
+import { systemd } from '#adapters/hosts/systemd/runtime.js';
+import * as waitModule from '#adapters/os/wait.js';
+import { known } from '#core/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { machineOf, UNITS } from '../systemd/machine.js';
 

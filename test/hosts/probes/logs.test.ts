@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findLikeliestLine, relevantLines } from '../../../src/hosts/probes/logs.js';
-import { redactSecrets } from '../../../src/hosts/remote/redact-secrets.js';
+import { findLikeliestLine, relevantLines } from '#adapters/hosts/probes/logs.js';
+import { redactSecrets } from '#adapters/hosts/remote/redact-secrets.js';
 
 test.each([
   'joining with K10abc::server:hidden',

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { isOwnMachine } from '../../../src/hosts/probes/own-machine.js';
-import { known } from '../../../src/state/observed/known.js';
+import { isOwnMachine } from '#adapters/hosts/probes/own-machine.js';
+import { known } from '#core/state/observed/known.js';
 import { command } from '../../helpers/command.js';
 
 const without = (unseen: RegExp) => async (script: string, stdin: string) => ({

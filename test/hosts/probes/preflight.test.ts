@@ -5,9 +5,9 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { probeHost } from '../../../src/hosts/probes/preflight.js';
-import type { Connection, Result } from '../../../src/hosts/ssh/connection.js';
-import { isNotRunning, known, valueOr } from '../../../src/state/observed/known.js';
+import { probeHost } from '#adapters/hosts/probes/preflight.js';
+import type { Connection, Result } from '#adapters/hosts/ssh/connection.js';
+import { isNotRunning, known, valueOr } from '#core/state/observed/known.js';
 import { command } from '../../helpers/command.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

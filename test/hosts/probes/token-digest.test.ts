@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { digestOfToken, parseTokenDigest, TOKEN_DIGEST } from '../../../src/hosts/probes/token-digest.js';
+import { digestOfToken, parseTokenDigest, TOKEN_DIGEST } from '#adapters/hosts/probes/token-digest.js';
 import { WITH_SHA256SUM } from '../../helpers/platform.js';
 
 test.each([

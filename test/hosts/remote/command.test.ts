@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeFailure } from '../../../src/hosts/remote/command.js';
+import { describeFailure } from '#adapters/hosts/remote/command.js';
 
 test.each([
   'View build details: docker-desktop://dashboard/build/desktop-linux/desktop-linux/q7',

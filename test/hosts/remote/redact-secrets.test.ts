@@ -1,17 +1,17 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test, vi } from 'vitest';
-import { kubectlOn } from '../../../src/cluster/kubectl/kubectl.js';
-import type { Host } from '../../../src/fleet/fleet.js';
-import { parseProject } from '../../../src/hosts/compose/inspect-project.js';
-import { readLog } from '../../../src/hosts/probes/logs.js';
-import { datastoreResult } from '../../../src/hosts/recovery/datastore.js';
-import { describeFailure, run } from '../../../src/hosts/remote/command.js';
-import { redactSecrets, rememberPassword } from '../../../src/hosts/remote/redact-secrets.js';
-import type { Connection } from '../../../src/hosts/ssh/connection.js';
-import { loginFailure } from '../../../src/hosts/ssh/failures.js';
-import { buildObservation } from '../../../src/hosts/systemd/observation.js';
-import { messageOf } from '../../../src/messages/errors.js';
-import { isCredentialName } from '../../../src/text/secret-names.js';
+import { parseProject } from '#adapters/hosts/compose/inspect-project.js';
+import { readLog } from '#adapters/hosts/probes/logs.js';
+import { datastoreResult } from '#adapters/hosts/recovery/datastore.js';
+import { describeFailure, run } from '#adapters/hosts/remote/command.js';
+import { redactSecrets, rememberPassword } from '#adapters/hosts/remote/redact-secrets.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import { loginFailure } from '#adapters/hosts/ssh/failures.js';
+import { buildObservation } from '#adapters/hosts/systemd/observation.js';
+import { kubectlOn } from '#adapters/kubernetes/kubectl/kubectl.js';
+import type { Host } from '#core/fleet/fleet.js';
+import { messageOf } from '#core/messages/errors.js';
+import { isCredentialName } from '#core/text/secret-names.js';
 import { CONFIG, machineOf } from '../systemd/machine.js';
 
 /** Every way in which a host's error text becomes a message. */

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { runRestart } from '../../../src/hosts/remote/restart.js';
+import { runRestart } from '#adapters/hosts/remote/restart.js';
 
 test('a restart outlives its connection, and ends before the recorded deadline', async () => {
   const run = vi.fn();

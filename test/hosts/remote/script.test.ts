@@ -2,15 +2,15 @@ import { globSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { parseAst } from 'vitest/node';
-import { asset } from '../../../src/assets.js';
-import { remoteScript } from '../../../src/hosts/remote/script.js';
+import { remoteScript } from '#adapters/hosts/remote/script.js';
+import { asset } from '#assets.js';
 import { command } from '../../helpers/command.js';
 
 const cwd = fileURLToPath(new URL('../../../src', import.meta.url));
 const MAX_GLUE_LINES = 5;
 const CONTROL_FLOW = /[;\n] *(?:done|fi|esac)\b/;
 /** The login command and the here-documents that carry a script cannot be files. */
-const TRANSPORT = ['hosts/ssh/script-frame.ts', 'hosts/ssh/sudo.ts'];
+const TRANSPORT = ['adapters/hosts/ssh/script-frame.ts', 'adapters/hosts/ssh/sudo.ts'];
 
 function stringsIn(path: string): readonly string[] {
   const strings: string[] = [];
@@ -28,7 +28,7 @@ function isScript(text: string): boolean {
 }
 
 test('only the transport keeps a shell script in a string', () => {
-  const sources = globSync('{hosts,cluster}/**/*.ts', { cwd });
+  const sources = globSync('adapters/{hosts,kubernetes}/**/*.ts', { cwd });
   expect(sources.filter((path) => stringsIn(path).some(isScript)).sort()).toEqual(TRANSPORT);
 });
 
@@ -41,10 +41,10 @@ test('every script has the first line by which lint:shell finds it', () => {
 
 test('a constant stays text', async () => {
   const MISSING = "it's $(echo gone)";
-  const script = remoteScript('hosts/probes/list-directory.sh', { MISSING });
+  const script = remoteScript('adapters/hosts/probes/list-directory.sh', { MISSING });
   expect((await command('sh', ['-c', script, 'sh', `${cwd}/absent`])).trim()).toBe(MISSING);
 });
 
 test('a script is not sent without a constant that it reads', () => {
-  expect(() => remoteScript('hosts/probes/list-directory.sh')).toThrow('needs the constant MISSING');
+  expect(() => remoteScript('adapters/hosts/probes/list-directory.sh')).toThrow('needs the constant MISSING');
 });

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createConnector } from '../../../src/hosts/ssh/connection.js';
+import { createConnector } from '#adapters/hosts/ssh/connection.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 // Each ssh process unlinks its control socket as it exits, while the connector is removing the directory.

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { isKeyFor, readPrivateKeys } from '../../../src/hosts/ssh/private-key.js';
+import { isKeyFor, readPrivateKeys } from '#adapters/hosts/ssh/private-key.js';
 import { command } from '../../helpers/command.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'fleet-keys-'));

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { kubectlOn } from '../../../src/cluster/kubectl/kubectl.js';
-import { createConnector } from '../../../src/hosts/ssh/connection.js';
+import { createConnector } from '#adapters/hosts/ssh/connection.js';
+import { kubectlOn } from '#adapters/kubernetes/kubectl/kubectl.js';
 import { tryCommand, until } from '../../helpers/command.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

@@ -1,9 +1,9 @@
 import { chmod, chown, open, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { Connection } from '../../../src/hosts/ssh/connection.js';
-import { ensureFiles, makePrivate, readFiles } from '../../../src/hosts/systemd/files.js';
-import type { Machine } from '../../../src/hosts/systemd/machine.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import { ensureFiles, makePrivate, readFiles } from '#adapters/hosts/systemd/files.js';
+import type { Machine } from '#adapters/hosts/systemd/machine.js';
 import { tryCommand } from '../../helpers/command.js';
 import { isLinux } from '../../helpers/platform.js';
 import { temporaryFolder } from '../../helpers/temporary.js';

@@ -1,10 +1,10 @@
-import type { Host, Role } from '../../../src/fleet/fleet.js';
-import type { PrepareStep } from '../../../src/hosts/runtime.js';
-import { sha256 } from '../../../src/hosts/sha256.js';
-import type { Connection } from '../../../src/hosts/ssh/connection.js';
-import { DIGEST_SCRIPT } from '../../../src/hosts/systemd/files.js';
-import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspect.js';
-import type { Machine } from '../../../src/hosts/systemd/machine.js';
+import type { PrepareStep } from '#adapters/hosts/runtime.js';
+import { sha256 } from '#adapters/hosts/sha256.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import { DIGEST_SCRIPT } from '#adapters/hosts/systemd/files.js';
+import { INSPECT_SCRIPT, inspectMachine } from '#adapters/hosts/systemd/inspect.js';
+import type { Machine } from '#adapters/hosts/systemd/machine.js';
+import type { Host, Role } from '#core/fleet/fleet.js';
 
 export const DATA = '/var/lib/rancher/k3s';
 export const CONFIG = '/etc/rancher/k3s/config.yaml';

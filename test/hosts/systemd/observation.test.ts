@@ -1,11 +1,11 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { isReleased } from '../../../src/hosts/format-migration/released.js';
-import { createHosts } from '../../../src/hosts/hosts.js';
-import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspect.js';
-import { buildObservation } from '../../../src/hosts/systemd/observation.js';
-import { cleanAgent } from '../../../src/hosts/systemd/role-change/server-leftovers.js';
-import { systemd } from '../../../src/hosts/systemd/runtime.js';
+import { isReleased } from '#adapters/hosts/format-migration/released.js';
+import { createHosts } from '#adapters/hosts/hosts.js';
+import { INSPECT_SCRIPT, inspectMachine } from '#adapters/hosts/systemd/inspect.js';
+import { buildObservation } from '#adapters/hosts/systemd/observation.js';
+import { cleanAgent } from '#adapters/hosts/systemd/role-change/server-leftovers.js';
+import { systemd } from '#adapters/hosts/systemd/runtime.js';
 import { CONFIG, DATA, machineOf, UNITS } from './machine.js';
 
 const unit = (role: keyof typeof UNITS, ...properties: readonly string[]) => ({

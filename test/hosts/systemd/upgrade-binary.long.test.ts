@@ -4,10 +4,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, statSyn
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { run } from '../../../src/hosts/remote/command.js';
-import { createConnector } from '../../../src/hosts/ssh/connection.js';
-import { inspectBinary, prepareInstallScript } from '../../../src/hosts/systemd/upgrade-binary.js';
-import { openReleases } from '../../../src/hosts/upgrade/verified-releases.js';
+import { run } from '#adapters/hosts/remote/command.js';
+import { createConnector } from '#adapters/hosts/ssh/connection.js';
+import { inspectBinary, prepareInstallScript } from '#adapters/hosts/systemd/upgrade-binary.js';
+import { openReleases } from '#adapters/hosts/upgrade/verified-releases.js';
 import { Mirror } from '../../helpers/mirror.js';
 import { isLinux } from '../../helpers/platform.js';
 import { temporaryFolder } from '../../helpers/temporary.js';

@@ -5,7 +5,7 @@ import { createServer as createTlsServer } from 'node:https';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { type DownloadOptions, download } from '../../../src/hosts/upgrade/download.js';
+import { type DownloadOptions, download } from '#adapters/hosts/upgrade/download.js';
 import { issue } from '../../helpers/certificates.js';
 
 const { lookup } = dns;

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { openReleases } from '../../../src/hosts/upgrade/verified-releases.js';
+import { openReleases } from '#adapters/hosts/upgrade/verified-releases.js';
 import { Mirror } from '../../helpers/mirror.js';
 
 test.each([

@@ -12,8 +12,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { remoteScript } from '../../../src/hosts/remote/script.js';
-import { generateKey, isBarePublicKey } from '../../../src/init/access/workflow-key.js';
+import { remoteScript } from '#adapters/hosts/remote/script.js';
+import { generateKey, isBarePublicKey } from '#workstation/init/access/workflow-key.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const TAG = 'fleet-role:octo/fleet';
@@ -34,7 +34,7 @@ function edit(line: string, before?: string) {
     mkdirSync(join(home, '.ssh'), { recursive: true });
     writeFileSync(file, before, 'latin1');
   }
-  const input = remoteScript('init/access/authorized-keys.sh', {
+  const input = remoteScript('workstation/init/access/authorized-keys.sh', {
     TAG: `${TAG} fleet-role:octo/second`,
     KEY,
     LINE: line,

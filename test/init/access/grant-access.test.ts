@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as connection from '../../../src/hosts/ssh/connection.js';
-import { grantAccess, planGrant } from '../../../src/init/access/grant-access.js';
-import { SecretStore } from '../../../src/init/access/secret-store.js';
-import { generateKey } from '../../../src/init/access/workflow-key.js';
-import { DEFAULT_NAMES as names } from '../../../src/init/workflow/workflow-names.js';
-import * as print from '../../../src/terminal/print.js';
+import * as connection from '#adapters/hosts/ssh/connection.js';
+import { grantAccess, planGrant } from '#workstation/init/access/grant-access.js';
+import { SecretStore } from '#workstation/init/access/secret-store.js';
+import { generateKey } from '#workstation/init/access/workflow-key.js';
+import { DEFAULT_NAMES as names } from '#workstation/init/workflow/workflow-names.js';
+import * as print from '#workstation/terminal/print.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const [KEY, OTHER_KEY] = [generateKey().publicKey, generateKey().publicKey];

@@ -1,8 +1,8 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { updateKnownHosts } from '../../../src/init/access/known-hosts.js';
-import { generateKey } from '../../../src/init/access/workflow-key.js';
+import { updateKnownHosts } from '#workstation/init/access/known-hosts.js';
+import { generateKey } from '#workstation/init/access/workflow-key.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const [A, B] = [generateKey().publicKey, generateKey().publicKey];

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { offerEndpoint } from '../../../src/init/inventory/api-endpoint.js';
+import { offerEndpoint } from '#workstation/init/inventory/api-endpoint.js';
 import { flat } from '../../commands/five-hosts.js';
 import { encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../../helpers/repository-session.js';
 

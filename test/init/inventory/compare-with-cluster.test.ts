@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { Progress } from '../../../src/commands/progress/progress.js';
-import * as assessModule from '../../../src/reconcile/assess/assess.js';
+import { Progress } from '#engine/commands/progress/progress.js';
+import * as assessModule from '#engine/reconcile/assess/assess.js';
 import { adopted } from '../../commands/five-hosts.js';
 
 test('init observes once, and shows that it does', async () => {

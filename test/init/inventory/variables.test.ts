@@ -2,10 +2,10 @@ import { rm } from 'node:fs/promises';
 import { Vault } from 'ansible-vault';
 import { diffChars } from 'diff';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { clustersLeftOff, planVariables } from '../../../src/init/inventory/variables.js';
-import { Checkout } from '../../../src/inventory-editor/checkout.js';
-import { readProject } from '../../../src/inventory-editor/project.js';
-import { YAML } from '../../../src/inventory-editor/text/yaml.js';
+import { clustersLeftOff, planVariables } from '#workstation/init/inventory/variables.js';
+import { Checkout } from '#workstation/inventory-editor/checkout.js';
+import { readProject } from '#workstation/inventory-editor/project.js';
+import { YAML } from '#workstation/inventory-editor/text/yaml.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { headscaleKeyStep, headscalePolicySteps } from '../../../src/init/next-steps/headscale-steps.js';
+import { headscaleKeyStep, headscalePolicySteps } from '#workstation/init/next-steps/headscale-steps.js';
 import { COLLECTION, projectOf } from '../layouts.js';
 
 const LOGINS = [{ connection: { host: 'n1.mesh.example', port: 22 }, jumps: [] }];

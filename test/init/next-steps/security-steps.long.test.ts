@@ -1,7 +1,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { WORKFLOW_PATH } from '../../../src/init/workflow/render-workflow.js';
+import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
 import { ROOT, unwrapped, Workstation } from '../../helpers/workstation.js';
 import { INI } from '../layouts.js';
 

@@ -1,9 +1,9 @@
 import { execSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { propose } from '../../../src/init/pull-request/open-pull-request.js';
-import { Checkout } from '../../../src/inventory-editor/checkout.js';
-import { linesOf } from '../../../src/inventory-editor/unpublished.js';
+import { propose } from '#workstation/init/pull-request/open-pull-request.js';
+import { Checkout } from '#workstation/inventory-editor/checkout.js';
+import { linesOf } from '#workstation/inventory-editor/unpublished.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 /** Runs `command` after the user has agreed, and then proposes one file. Returns the outcome and origin's messages. */

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { testWorkflow } from '../../../src/init/pull-request/test-workflow.js';
-import * as workflowRuns from '../../../src/init/pull-request/workflow-runs.js';
-import { DEFAULT_NAMES as names } from '../../../src/init/workflow/workflow-names.js';
-import * as print from '../../../src/terminal/print.js';
+import { testWorkflow } from '#workstation/init/pull-request/test-workflow.js';
+import * as workflowRuns from '#workstation/init/pull-request/workflow-runs.js';
+import { DEFAULT_NAMES as names } from '#workstation/init/workflow/workflow-names.js';
+import * as print from '#workstation/terminal/print.js';
 
 test.each([
   ['has no check run', async () => [], [expect.stringContaining('The job left no report')]],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseActionReference } from '../../../src/init/workflow/action-reference.js';
+import { parseActionReference } from '#workstation/init/workflow/action-reference.js';
 import { read } from '../../docs/markdown.js';
 
 test.each([

@@ -1,11 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { choicesIn, formDigest, isGenerated } from '../../../src/init/workflow/existing-workflow.js';
-import { renderWorkflow, WORKFLOW_PATH, type WorkflowSpec } from '../../../src/init/workflow/render-workflow.js';
-import { DEFAULT_NAMES, namesFor } from '../../../src/init/workflow/workflow-names.js';
-import { commandNamed } from '../../../src/operations/command-properties.js';
-import { readSettings } from '../../../src/settings/settings.js';
+import { commandNamed } from '#core/operations/command-properties.js';
+import { readSettings } from '#core/settings/settings.js';
+import { choicesIn, formDigest, isGenerated } from '#workstation/init/workflow/existing-workflow.js';
+import { renderWorkflow, WORKFLOW_PATH, type WorkflowSpec } from '#workstation/init/workflow/render-workflow.js';
+import { DEFAULT_NAMES, namesFor } from '#workstation/init/workflow/workflow-names.js';
 import { RELEASES } from '../../contract/releases.js';
 import { exampleHosts, INVENTORY } from '../../docs/samples/samples.js';
 import { Session } from '../../docs/session.js';

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { asset } from '../../../src/assets.js';
+import { asset } from '#assets.js';
 import { command, tryCommand } from '../../helpers/command.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
-const SCRIPT = asset('init/workflow/install-sops.sh');
+const SCRIPT = asset('workstation/init/workflow/install-sops.sh');
 const download = (build: string) =>
   `#!/bin/sh\necho https://github.com/getsops/sops/releases/download/v3.13.1/sops-v3.13.1.${build}\n`;
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { runAction } from '../../../src/action/main.js';
-import * as cliModule from '../../../src/cli/main.js';
-import { readEvent } from '../../../src/github/events.js';
-import { commandNamed } from '../../../src/operations/command-properties.js';
-import { readSettings, type Settings } from '../../../src/settings/settings.js';
+import { runAction } from '#action/main.js';
+import { readEvent } from '#adapters/github/events.js';
+import * as cliModule from '#cli/main.js';
+import { commandNamed } from '#core/operations/command-properties.js';
+import { readSettings, type Settings } from '#core/settings/settings.js';
 import { flat, INVENTORY, MOVE } from '../../commands/five-hosts.js';
 import { read } from '../../docs/markdown.js';
 import { exampleHosts } from '../../docs/samples/samples.js';
@@ -15,7 +15,7 @@ import { type Form, fieldsOf, inputsOf } from './workflow-inputs.js';
 
 // Fills in the workflow's form, evaluates its expressions, and gives the result to the Action.
 
-const TEMPLATE = read('src/init/workflow/workflow.yml');
+const TEMPLATE = read('src/workstation/init/workflow/workflow.yml');
 const FIELDS = fieldsOf(TEMPLATE);
 const MODES = FIELDS.mode?.options ?? [];
 const COMMIT = 'a'.repeat(40);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { WORKFLOW_PATH } from '../../../src/init/workflow/render-workflow.js';
+import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
 import { flat } from '../../commands/five-hosts.js';
 import { Operator } from '../../docs/samples/operator.js';
 import { runSetUp } from '../../docs/samples/set-up.js';

@@ -1,7 +1,7 @@
 // An incident is a fixed sequence of events, judged by the same oracles as the random ones.
 
 import { expect, test } from 'vitest';
-import type { Action } from '../../../src/operations/step.js';
+import type { Action } from '#core/operations/step.js';
 import * as events from '../events.js';
 import { quiesce, type State, withMachine } from '../fleet.js';
 import { type Roles, withLost, withRoles } from '../history.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { assessHealth } from '../../../src/plan/notes/after-failure.js';
-import { Facts } from '../../../src/state/facts.js';
+import { assessHealth } from '#core/plan/notes/after-failure.js';
+import { Facts } from '#core/state/facts.js';
 import { powerOff, stop } from '../../model/events.js';
 import { quiesce, type State } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';

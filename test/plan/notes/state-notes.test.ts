@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { collectStateNotes } from '../../../src/plan/notes/state-notes.js';
+import { collectStateNotes } from '#core/plan/notes/state-notes.js';
 import { powerOff } from '../../model/events.js';
 import { INTENT } from '../../model/requests.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import { nextSteps } from '../../../src/plan/next-steps.js';
-import { planSteps, simulateStep } from '../../../src/plan/simulate-run.js';
-import { isAboutToAdopt } from '../../../src/state/adoption.js';
-import type { ClusterState } from '../../../src/state/cluster-state.js';
-import { Facts } from '../../../src/state/facts.js';
-import { HostFacts } from '../../../src/state/host-facts.js';
+import { nextSteps } from '#core/plan/next-steps.js';
+import { planSteps, simulateStep } from '#core/plan/simulate-run.js';
+import { isAboutToAdopt } from '#core/state/adoption.js';
+import type { ClusterState } from '#core/state/cluster-state.js';
+import { Facts } from '#core/state/facts.js';
+import { HostFacts } from '#core/state/host-facts.js';
 import { anyFleet, type Fleet, stateOf } from '../fleets.js';
 
 afterEach(() => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { parseNodeArgs } from '../../../src/cluster/nodes/node-table.js';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import { predict } from '../../../src/plan/prediction/predict-step.js';
-import { roleFlags } from '../../../src/plan/role-change/flags.js';
-import { describeStep } from '../../../src/report/step-descriptions.js';
+import { parseNodeArgs } from '#adapters/kubernetes/nodes/node-table.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { predict } from '#core/plan/prediction/predict-step.js';
+import { roleFlags } from '#core/plan/role-change/flags.js';
+import { describeStep } from '#core/report/step-descriptions.js';
 import { observedBase, offlinePlan, toolEdit } from '../../helpers/tool-edit.js';
 import { INTENT } from '../../model/requests.js';
 

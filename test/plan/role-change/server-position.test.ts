@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { makePlan } from '../../../src/plan/make-plan.js';
+import { makePlan } from '#core/plan/make-plan.js';
 import { observedBase, offlinePlan, toolEdit } from '../../helpers/tool-edit.js';
 import { INTENT } from '../../model/requests.js';
 

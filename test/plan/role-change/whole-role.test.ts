@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { assumeBase } from '../../../src/plan/inputs/offline-assumptions.js';
-import { type PlanInput, planInputs } from '../../../src/plan/inputs/plan-inputs.js';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import { describeDisruption } from '../../../src/report/summary/impact.js';
-import type { NodeObservation } from '../../../src/state/observed/cluster.js';
-import type { ReachedHost, ServiceObservation } from '../../../src/state/observed/host.js';
-import { known, valueOr } from '../../../src/state/observed/known.js';
+import { assumeBase } from '#core/plan/inputs/offline-assumptions.js';
+import { type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { describeDisruption } from '#core/report/summary/impact.js';
+import type { NodeObservation } from '#core/state/observed/cluster.js';
+import type { ReachedHost, ServiceObservation } from '#core/state/observed/host.js';
+import { known, valueOr } from '#core/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { INTENT } from '../../model/requests.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { assumeBase } from '../../../src/plan/inputs/offline-assumptions.js';
-import { planInputs } from '../../../src/plan/inputs/plan-inputs.js';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import { known, unknown } from '../../../src/state/observed/known.js';
+import { assumeBase } from '#core/plan/inputs/offline-assumptions.js';
+import { planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
 import { INTENT } from '../../model/requests.js';
 

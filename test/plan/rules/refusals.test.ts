@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { REFUSAL_CODES, type RefusalCode } from '../../../src/operations/refusal.js';
-import { planSteps } from '../../../src/plan/simulate-run.js';
-import type { ClusterState, Intent } from '../../../src/state/cluster-state.js';
-import type { NodeObservation, ServerObservation } from '../../../src/state/observed/cluster.js';
-import type { ReachedHost } from '../../../src/state/observed/host.js';
-import { known, unknown } from '../../../src/state/observed/known.js';
+import { REFUSAL_CODES, type RefusalCode } from '#core/operations/refusal.js';
+import { planSteps } from '#core/plan/simulate-run.js';
+import type { ClusterState, Intent } from '#core/state/cluster-state.js';
+import type { NodeObservation, ServerObservation } from '#core/state/observed/cluster.js';
+import type { ReachedHost } from '#core/state/observed/host.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import { type Machine, type State, withMachine } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import { checkWorkloads } from '../../../src/preflight/pods/workloads.js';
-import { Scope } from '../../../src/preflight/scope.js';
-import { known } from '../../../src/state/observed/known.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { checkWorkloads } from '#core/preflight/pods/workloads.js';
+import { Scope } from '#core/preflight/scope.js';
+import { known } from '#core/state/observed/known.js';
 import { FakeCluster, N1 } from '../../cluster/fake-cluster.js';
 import { putDnsPod, putPod, READY, waiting } from '../../cluster/objects.js';
 import { observedBase, toolEdit } from '../../helpers/tool-edit.js';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { ClusterLock } from '../../../src/cluster/lock/cluster-lock.js';
-import { type ConfirmOptions, confirmDrift } from '../../../src/reconcile/drift/confirm-drift.js';
-import { valueOr } from '../../../src/state/observed/known.js';
+import type { ClusterLock } from '#adapters/kubernetes/lock/cluster-lock.js';
+import { valueOr } from '#core/state/observed/known.js';
+import { type ConfirmOptions, confirmDrift } from '#engine/reconcile/drift/confirm-drift.js';
 import { FakeCluster, N1, until } from '../../cluster/fake-cluster.js';
 
 let cluster: FakeCluster;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import { describeHostDrift } from '../../../src/plan/outline/host-drift.js';
-import { Facts } from '../../../src/state/facts.js';
-import type { ReachedHost } from '../../../src/state/observed/host.js';
-import { known, valueOr } from '../../../src/state/observed/known.js';
-import type { Observation } from '../../../src/state/observed/observation.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { describeHostDrift } from '#core/plan/outline/host-drift.js';
+import { Facts } from '#core/state/facts.js';
+import type { ReachedHost } from '#core/state/observed/host.js';
+import { known, valueOr } from '#core/state/observed/known.js';
+import type { Observation } from '#core/state/observed/observation.js';
 import { crashLoop, repair, wipe } from '../../model/events.js';
 import { withMachine } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { failed, OK } from '../../../src/operations/step-result.js';
+import { failed, OK } from '#core/operations/step-result.js';
 import { applyToModel } from '../../model/apply.js';
 import { type State, withMachine } from '../../model/fleet.js';
 import { fleetOf } from '../../model/run.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { applyCluster } from '../../../src/reconcile/executor/execute.js';
-import { observe } from '../../../src/reconcile/observe/observe-cluster.js';
+import { applyCluster } from '#engine/reconcile/executor/execute.js';
+import { observe } from '#engine/reconcile/observe/observe-cluster.js';
 import { Simulation } from '../../model/clients.js';
 import { machineOf, withNode } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';

@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
-import { NOT_RUN } from '../../../src/preflight/check.js';
-import { applyCluster } from '../../../src/reconcile/executor/execute.js';
-import { observe } from '../../../src/reconcile/observe/observe-cluster.js';
-import { NO_WORKLOADS } from '../../../src/state/pods/workloads.js';
-import * as runningTimeModule from '../../../src/system/running-time.js';
+import * as runningTimeModule from '#adapters/os/running-time.js';
+import { NOT_RUN } from '#core/preflight/check.js';
+import { NO_WORKLOADS } from '#core/state/pods/workloads.js';
+import { applyCluster } from '#engine/reconcile/executor/execute.js';
+import { observe } from '#engine/reconcile/observe/observe-cluster.js';
 import { adopted, MOVE as MOVE_EDIT } from '../../commands/five-hosts.js';
 import { advance, Simulation } from '../../model/clients.js';
 import { powerOff, reconnect } from '../../model/events.js';

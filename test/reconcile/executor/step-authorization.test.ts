@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Step, StepAction } from '../../../src/operations/step.js';
-import * as planner from '../../../src/plan/next-steps.js';
-import { IGNORABLE_CHECKS } from '../../../src/preflight/check.js';
-import * as nodeNames from '../../../src/state/node-names/host-to-node-mapping.js';
-import { unknown } from '../../../src/state/observed/known.js';
+import type { Step, StepAction } from '#core/operations/step.js';
+import * as planner from '#core/plan/next-steps.js';
+import { IGNORABLE_CHECKS } from '#core/preflight/check.js';
+import * as nodeNames from '#core/state/node-names/host-to-node-mapping.js';
+import { unknown } from '#core/state/observed/known.js';
 import type { Scenario } from '../../model/apply.js';
 import { stop } from '../../model/events.js';
 import { type State, withMachine } from '../../model/fleet.js';
@@ -135,10 +135,10 @@ test('the executor does not fence a server at the address of an agent', async ()
 
 test('the check imports nothing from the planner or its facts', () => {
   const source = readFileSync(
-    new URL('../../../src/reconcile/executor/step-authorization.ts', import.meta.url),
+    new URL('../../../src/engine/reconcile/executor/step-authorization.ts', import.meta.url),
     'utf8',
   );
-  const imported = [...source.matchAll(/from '\.\.\/\.\.\/((?:plan|diagnosis|preflight|state)\/.+)\.js'/g)].map(
+  const imported = [...source.matchAll(/from '#core\/((?:plan|diagnosis|preflight|state)\/.+)\.js'/g)].map(
     ([, path]) => path,
   );
   // These files hold only the types of the desired and the observed state, and their helpers.

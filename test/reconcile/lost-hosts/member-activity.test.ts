@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readEtcdStatus } from '../../../src/hosts/probes/etcd-status.js';
-import { judgeActivity } from '../../../src/reconcile/lost-hosts/member-activity.js';
+import { readEtcdStatus } from '#adapters/hosts/probes/etcd-status.js';
+import { judgeActivity } from '#engine/reconcile/lost-hosts/member-activity.js';
 
 const LOST = '8e9e05c52164694d';
 const OTHER = '91bc3c398fb3c146';

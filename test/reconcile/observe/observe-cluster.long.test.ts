@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
-import { assessStability } from '../../../src/hosts/probes/crash-loop.js';
-import { assumeBase } from '../../../src/plan/inputs/offline-assumptions.js';
-import { observeUntilStable } from '../../../src/reconcile/observe/crash-loops.js';
-import { observe, readLastApplied } from '../../../src/reconcile/observe/observe-cluster.js';
-import { Facts } from '../../../src/state/facts.js';
-import { PLAIN_NODE } from '../../../src/state/observed/cluster.js';
-import { known } from '../../../src/state/observed/known.js';
+import { assessStability } from '#adapters/hosts/probes/crash-loop.js';
+import { assumeBase } from '#core/plan/inputs/offline-assumptions.js';
+import { Facts } from '#core/state/facts.js';
+import { PLAIN_NODE } from '#core/state/observed/cluster.js';
+import { known } from '#core/state/observed/known.js';
+import { observeUntilStable } from '#engine/reconcile/observe/crash-loops.js';
+import { observe, readLastApplied } from '#engine/reconcile/observe/observe-cluster.js';
 import { adopted, flat, MOVE } from '../../commands/five-hosts.js';
 import { applyToModel } from '../../model/apply.js';
 import { Simulation } from '../../model/clients.js';

@@ -1,7 +1,7 @@
 import pLimit from 'p-limit';
 import { expect, test } from 'vitest';
-import { observeServers } from '../../../src/reconcile/observe/observe-servers.js';
-import { known, unknown } from '../../../src/state/observed/known.js';
+import { known, unknown } from '#core/state/observed/known.js';
+import { observeServers } from '#engine/reconcile/observe/observe-servers.js';
 import { limitTo } from '../../model/clients.js';
 import { desiredOf, fleetOf, observeServer } from '../../model/run.js';
 

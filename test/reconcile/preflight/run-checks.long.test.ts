@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import type { Host } from '../../../src/fleet/fleet.js';
-import type { ProbeRequest } from '../../../src/hosts/probes/preflight.js';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import { IGNORABLE_CHECKS } from '../../../src/preflight/check.js';
-import { checkDiskSpace } from '../../../src/preflight/hosts.js';
-import { Scope } from '../../../src/preflight/scope.js';
-import type { Clients } from '../../../src/reconcile/clients.js';
-import { runPreflight } from '../../../src/reconcile/preflight/run-checks.js';
-import { describePurpose } from '../../../src/report/summary/purpose.js';
-import { type Known, known, unknown } from '../../../src/state/observed/known.js';
+import type { ProbeRequest } from '#adapters/hosts/probes/preflight.js';
+import type { Host } from '#core/fleet/fleet.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { IGNORABLE_CHECKS } from '#core/preflight/check.js';
+import { checkDiskSpace } from '#core/preflight/hosts.js';
+import { Scope } from '#core/preflight/scope.js';
+import { describePurpose } from '#core/report/summary/purpose.js';
+import { type Known, known, unknown } from '#core/state/observed/known.js';
 import {
   type ClusterEvidence,
   formatEndpoint,
   type HostEvidence,
   type PortState,
-} from '../../../src/state/observed/preflight-evidence.js';
-import { NO_WORKLOADS, type Workloads } from '../../../src/state/pods/workloads.js';
-import type { ConfigProblem } from '../../../src/state/role-change/config-problem.js';
+} from '#core/state/observed/preflight-evidence.js';
+import { NO_WORKLOADS, type Workloads } from '#core/state/pods/workloads.js';
+import type { ConfigProblem } from '#core/state/role-change/config-problem.js';
+import type { Clients } from '#engine/reconcile/clients.js';
+import { runPreflight } from '#engine/reconcile/preflight/run-checks.js';
 import { applyToModel } from '../../model/apply.js';
 import { onSqlite } from '../../model/events.js';
 import { type State, withMachine } from '../../model/fleet.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { verifyReplication } from '../../../src/reconcile/recovery/verify-replication.js';
-import { known, unknown } from '../../../src/state/observed/known.js';
+import { known, unknown } from '#core/state/observed/known.js';
+import { verifyReplication } from '#engine/reconcile/recovery/verify-replication.js';
 import { applyToModel } from '../../model/apply.js';
 import { Simulation } from '../../model/clients.js';
 import { outage, recoverModel, revive, THREE } from '../../model/recover.js';

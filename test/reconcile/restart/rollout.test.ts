@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { limitToConfirmed } from '../../../src/commands/confirmation/confirm-plans.js';
-import { makePlan } from '../../../src/plan/make-plan.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { limitToConfirmed } from '#engine/commands/confirmation/confirm-plans.js';
 import { applyToModel } from '../../model/apply.js';
 import { advance } from '../../model/clients.js';
 import { onSqlite, repair } from '../../model/events.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildAnnotations } from '../../../src/report/formats/annotations.js';
+import { buildAnnotations } from '#core/report/formats/annotations.js';
 import { changeOf, clusterOf, clusterPlanOf, hostOf, planOf } from '../builders.js';
 import { HOSTILE, hiddenIn } from '../hostile.js';
 

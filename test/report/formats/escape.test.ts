@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  code,
-  escapeForLog,
-  escapeInvisible,
-  escapePlainText,
-  escapeProse,
-} from '../../../src/report/formats/escape.js';
-import { quoteLogLine } from '../../../src/text/code-spans.js';
+import { code, escapeForLog, escapeInvisible, escapePlainText, escapeProse } from '#core/report/formats/escape.js';
+import { quoteLogLine } from '#core/text/code-spans.js';
 import { cellsOf, commandsIn, forgedIn, HOSTILE, hiddenIn, outsideCode } from '../hostile.js';
 
 describe('escapeInvisible', () => {

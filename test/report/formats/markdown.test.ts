@@ -1,10 +1,10 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
-import type { Block } from '../../../src/report/block.js';
-import { buildDocument, formatTitle } from '../../../src/report/document.js';
-import { escapeInvisible } from '../../../src/report/formats/escape.js';
-import { LIMITS, toMarkdown } from '../../../src/report/formats/markdown.js';
-import { toTerminal } from '../../../src/report/formats/terminal.js';
+import type { Block } from '#core/report/block.js';
+import { buildDocument, formatTitle } from '#core/report/document.js';
+import { escapeInvisible } from '#core/report/formats/escape.js';
+import { LIMITS, toMarkdown } from '#core/report/formats/markdown.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
 import { changeOf, clusterOf, clusterPlanOf, hostOf, planOf, reportOf, stepOf } from '../builders.js';
 import { forgedIn, HOSTILE, hiddenIn } from '../hostile.js';
 

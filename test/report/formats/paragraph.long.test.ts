@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'shlex';
 import { expect, onTestFinished, test } from 'vitest';
-import { setFrontEnd } from '../../../src/messages/option-names.js';
-import { MODES } from '../../../src/operations/command-properties.js';
-import { shellWords } from '../../../src/operations/remedy.js';
-import type { Block, Item } from '../../../src/report/block.js';
-import { wrapCommand } from '../../../src/report/formats/command-lines.js';
-import { findCommand } from '../../../src/report/formats/find-commands.js';
-import { toMarkdown } from '../../../src/report/formats/markdown.js';
-import { layOutParagraph, layOutWithoutWrapping } from '../../../src/report/formats/paragraph.js';
-import { toTerminal } from '../../../src/report/formats/terminal.js';
-import { quoteLogLine } from '../../../src/text/code-spans.js';
+import { setFrontEnd } from '#core/messages/option-names.js';
+import { MODES } from '#core/operations/command-properties.js';
+import { shellWords } from '#core/operations/remedy.js';
+import type { Block, Item } from '#core/report/block.js';
+import { wrapCommand } from '#core/report/formats/command-lines.js';
+import { findCommand } from '#core/report/formats/find-commands.js';
+import { toMarkdown } from '#core/report/formats/markdown.js';
+import { layOutParagraph, layOutWithoutWrapping } from '#core/report/formats/paragraph.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
+import { quoteLogLine } from '#core/text/code-spans.js';
 import { commandBlocks, pastedWords } from '../../helpers/paste.js';
 import { stringsIn } from '../../helpers/source-strings.js';
 

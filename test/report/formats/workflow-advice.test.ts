@@ -1,11 +1,11 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
-import { commandFor, optionValue } from '../../../src/messages/option-names.js';
-import { formatActionCommands, type RemedyAction, rejoin } from '../../../src/operations/remedy.js';
-import { type Block, listBlocks, textBlocks } from '../../../src/report/block.js';
-import { LIMITS, toMarkdown } from '../../../src/report/formats/markdown.js';
-import { toTerminal } from '../../../src/report/formats/terminal.js';
-import { quoteLogLine } from '../../../src/text/code-spans.js';
+import { commandFor, optionValue } from '#core/messages/option-names.js';
+import { formatActionCommands, type RemedyAction, rejoin } from '#core/operations/remedy.js';
+import { type Block, listBlocks, textBlocks } from '#core/report/block.js';
+import { LIMITS, toMarkdown } from '#core/report/formats/markdown.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
+import { quoteLogLine } from '#core/text/code-spans.js';
 import { FORM_URL, useWorkflowWording } from '../../helpers/front-end.js';
 import { forgedIn, HOSTILE } from '../hostile.js';
 

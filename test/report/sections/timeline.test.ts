@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { planSteps } from '../../../src/plan/simulate-run.js';
-import { drawTimeline } from '../../../src/report/sections/timeline.js';
+import { planSteps } from '#core/plan/simulate-run.js';
+import { drawTimeline } from '#core/report/sections/timeline.js';
 import type { State } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';

@@ -1,15 +1,15 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
-import { adviseRetry, toFailure } from '../../../src/commands/execution/failures.js';
-import { checkRunOutput } from '../../../src/github/publish.js';
-import type { Note } from '../../../src/operations/refusal.js';
-import type { Goal } from '../../../src/plan/outline/goals.js';
-import type { ClusterHealth, ClusterPlan } from '../../../src/plan/plan.js';
-import type { PlannedStep } from '../../../src/plan/planned-step.js';
-import { toTerminal } from '../../../src/report/formats/terminal.js';
-import { buildLogEnding } from '../../../src/report/log-ending.js';
-import type { Failure, RunReport } from '../../../src/report/run-report.js';
-import { buildTerminalReport } from '../../../src/report/terminal-report.js';
+import { checkRunOutput } from '#adapters/github/publish.js';
+import type { Note } from '#core/operations/refusal.js';
+import type { Goal } from '#core/plan/outline/goals.js';
+import type { ClusterHealth, ClusterPlan } from '#core/plan/plan.js';
+import type { PlannedStep } from '#core/plan/planned-step.js';
+import { toTerminal } from '#core/report/formats/terminal.js';
+import { buildLogEnding } from '#core/report/log-ending.js';
+import type { Failure, RunReport } from '#core/report/run-report.js';
+import { buildTerminalReport } from '#core/report/terminal-report.js';
+import { adviseRetry, toFailure } from '#engine/commands/execution/failures.js';
 import { clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from '../builders.js';
 
 const WIDE = { columns: 200, colours: false };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findOtherClusterDatastores } from '../../../src/state/etcd/conflicting-datastores.js';
+import { findOtherClusterDatastores } from '#core/state/etcd/conflicting-datastores.js';
 import { stop } from '../../model/events.js';
 import { desiredOf, fleetOf, observeFleet } from '../../model/run.js';
 import { withHost } from '../../model/support.js';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Intent } from '../../../src/state/cluster-state.js';
-import { Facts } from '../../../src/state/facts.js';
-import { PLAIN_NODE } from '../../../src/state/observed/cluster.js';
-import type { ReachedHost } from '../../../src/state/observed/host.js';
-import { known } from '../../../src/state/observed/known.js';
+import type { Intent } from '#core/state/cluster-state.js';
+import { Facts } from '#core/state/facts.js';
+import { PLAIN_NODE } from '#core/state/observed/cluster.js';
+import type { ReachedHost } from '#core/state/observed/host.js';
+import { known } from '#core/state/observed/known.js';
 import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf, observeFleet } from '../../model/run.js';
 

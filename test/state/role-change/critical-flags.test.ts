@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { parseCriticalFlags } from '../../../src/fleet/critical-flags.js';
-import { makePlan } from '../../../src/plan/make-plan.js';
-import { Facts } from '../../../src/state/facts.js';
-import { known, valueOr } from '../../../src/state/observed/known.js';
-import { listJoinTargets } from '../../../src/state/role-change/critical-flags.js';
+import { parseCriticalFlags } from '#core/fleet/critical-flags.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { Facts } from '#core/state/facts.js';
+import { known, valueOr } from '#core/state/observed/known.js';
+import { listJoinTargets } from '#core/state/role-change/critical-flags.js';
 import { applyToModel } from '../../model/apply.js';
 import { withMachine } from '../../model/fleet.js';
 import { outage, recoverModel } from '../../model/recover.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { planPreparation } from '../../../../src/hosts/systemd/role-change/plan-preparation.js';
-import { checkPreparation } from '../../../../src/hosts/systemd/role-change/prepare.js';
+import { planPreparation } from '#adapters/hosts/systemd/role-change/plan-preparation.js';
+import { checkPreparation } from '#adapters/hosts/systemd/role-change/prepare.js';
 import { machineOf } from '../machine.js';
 
 const FILE = '/run/node-server/resolv.conf';

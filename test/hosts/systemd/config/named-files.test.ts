@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { planPreparation } from '../../../../src/hosts/systemd/role-change/plan-preparation.js';
+import { planPreparation } from '#adapters/hosts/systemd/role-change/plan-preparation.js';
 import { machineOf, stepTo } from '../machine.js';
 
 test.each([

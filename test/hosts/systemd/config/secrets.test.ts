@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { asset } from '../../../../src/assets.js';
-import type { Role } from '../../../../src/fleet/fleet.js';
-import { holdsSecret } from '../../../../src/hosts/systemd/config/secrets.js';
-import type { TextFile } from '../../../../src/hosts/systemd/config/settings-files.js';
-import { planPreparation } from '../../../../src/hosts/systemd/role-change/plan-preparation.js';
+import { holdsSecret } from '#adapters/hosts/systemd/config/secrets.js';
+import type { TextFile } from '#adapters/hosts/systemd/config/settings-files.js';
+import { planPreparation } from '#adapters/hosts/systemd/role-change/plan-preparation.js';
+import { asset } from '#assets.js';
+import type { Role } from '#core/fleet/fleet.js';
 import { CONFIG, machineOf, type Setup, UNITS } from '../machine.js';
 
 test.each([

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { sha256 } from '../../../../src/hosts/sha256.js';
-import type { Connection } from '../../../../src/hosts/ssh/connection.js';
-import { DIGEST_SCRIPT, digestOfFile } from '../../../../src/hosts/systemd/files.js';
-import { checkPreparation, prepare } from '../../../../src/hosts/systemd/role-change/prepare.js';
+import { sha256 } from '#adapters/hosts/sha256.js';
+import type { Connection } from '#adapters/hosts/ssh/connection.js';
+import { DIGEST_SCRIPT, digestOfFile } from '#adapters/hosts/systemd/files.js';
+import { checkPreparation, prepare } from '#adapters/hosts/systemd/role-change/prepare.js';
 import { isLinux } from '../../../helpers/platform.js';
 import { DATA, machineOf, type Setup, stepTo, UNITS } from '../machine.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { planPreparation } from '../../../../src/hosts/systemd/role-change/plan-preparation.js';
-import { preparedToken } from '../../../../src/hosts/systemd/role-change/prepare.js';
+import { planPreparation } from '#adapters/hosts/systemd/role-change/plan-preparation.js';
+import { preparedToken } from '#adapters/hosts/systemd/role-change/prepare.js';
 import { CONFIG, DATA, machineOf, type Setup, stepTo } from '../machine.js';
 
 const AGENT_TOKEN = 'K10ab::node:limited';

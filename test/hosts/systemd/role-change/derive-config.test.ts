@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import type { Role } from '../../../../src/fleet/fleet.js';
-import { filesOf, valueOfFlag } from '../../../../src/hosts/systemd/config/service-settings.js';
-import type { K3sService, TextFile } from '../../../../src/hosts/systemd/config/settings-files.js';
-import { parseService } from '../../../../src/hosts/systemd/inspect.js';
-import { withJoinUrl } from '../../../../src/hosts/systemd/join-urls/settings.js';
+import { filesOf, valueOfFlag } from '#adapters/hosts/systemd/config/service-settings.js';
+import type { K3sService, TextFile } from '#adapters/hosts/systemd/config/settings-files.js';
+import { parseService } from '#adapters/hosts/systemd/inspect.js';
+import { withJoinUrl } from '#adapters/hosts/systemd/join-urls/settings.js';
 import {
   buildFirstAgent,
   deriveConfig,
   hasSameSettings,
   withoutServerFlags,
-} from '../../../../src/hosts/systemd/role-change/derive-config.js';
-import { replaceTlsSan } from '../../../../src/hosts/systemd/role-change/tls-sans.js';
+} from '#adapters/hosts/systemd/role-change/derive-config.js';
+import { replaceTlsSan } from '#adapters/hosts/systemd/role-change/tls-sans.js';
+import type { Role } from '#core/fleet/fleet.js';
 import { installScript } from '../../../test-fleet/tools/install-script.js';
 import { k3sAnsible, k3sAnsibleOld } from '../../../test-fleet/tools/k3s-ansible.js';
 import { pyratLabs } from '../../../test-fleet/tools/pyratlabs.js';

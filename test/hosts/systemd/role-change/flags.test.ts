@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { filesOf } from '../../../../src/hosts/systemd/config/service-settings.js';
-import { withRoleFlags } from '../../../../src/hosts/systemd/role-change/flags.js';
-import { planPreparation } from '../../../../src/hosts/systemd/role-change/plan-preparation.js';
-import { roleFlags } from '../../../../src/plan/role-change/flags.js';
+import { filesOf } from '#adapters/hosts/systemd/config/service-settings.js';
+import { withRoleFlags } from '#adapters/hosts/systemd/role-change/flags.js';
+import { planPreparation } from '#adapters/hosts/systemd/role-change/plan-preparation.js';
+import { roleFlags } from '#core/plan/role-change/flags.js';
 import { offlinePlan, toolEdit } from '../../../helpers/tool-edit.js';
 import { CONFIG, machineOf, UNITS } from '../machine.js';
 

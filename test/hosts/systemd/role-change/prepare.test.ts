@@ -1,14 +1,14 @@
 import { describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { parseCriticalFlags } from '../../../../src/fleet/critical-flags.js';
-import type { Role } from '../../../../src/fleet/fleet.js';
-import { filesOf, valueOfFlag, valuesOfFlag } from '../../../../src/hosts/systemd/config/service-settings.js';
-import { parseConfig } from '../../../../src/hosts/systemd/config/settings-files.js';
-import { withJoinUrl } from '../../../../src/hosts/systemd/join-urls/settings.js';
-import type { Unit } from '../../../../src/hosts/systemd/machine.js';
-import { buildObservation } from '../../../../src/hosts/systemd/observation.js';
-import { planPreparation } from '../../../../src/hosts/systemd/role-change/plan-preparation.js';
-import { checkPreparation, preparedToken } from '../../../../src/hosts/systemd/role-change/prepare.js';
+import { filesOf, valueOfFlag, valuesOfFlag } from '#adapters/hosts/systemd/config/service-settings.js';
+import { parseConfig } from '#adapters/hosts/systemd/config/settings-files.js';
+import { withJoinUrl } from '#adapters/hosts/systemd/join-urls/settings.js';
+import type { Unit } from '#adapters/hosts/systemd/machine.js';
+import { buildObservation } from '#adapters/hosts/systemd/observation.js';
+import { planPreparation } from '#adapters/hosts/systemd/role-change/plan-preparation.js';
+import { checkPreparation, preparedToken } from '#adapters/hosts/systemd/role-change/prepare.js';
+import { parseCriticalFlags } from '#core/fleet/critical-flags.js';
+import type { Role } from '#core/fleet/fleet.js';
 import { CONFIG, DATA, JOIN_URL, machineOf, type Setup, stepTo, UNITS } from '../machine.js';
 
 const MASTER = 'node-role.kubernetes.io/master=true:NoSchedule';

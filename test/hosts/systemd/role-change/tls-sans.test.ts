@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { valuesOfFlag } from '../../../../src/hosts/systemd/config/service-settings.js';
-import { parseConfig } from '../../../../src/hosts/systemd/config/settings-files.js';
-import { listedSans, withSans } from '../../../../src/hosts/systemd/role-change/tls-sans.js';
+import { valuesOfFlag } from '#adapters/hosts/systemd/config/service-settings.js';
+import { parseConfig } from '#adapters/hosts/systemd/config/settings-files.js';
+import { listedSans, withSans } from '#adapters/hosts/systemd/role-change/tls-sans.js';
 
 test('the names that a drop-in adds with tls-san+ are neither replaced nor compared', () => {
   const files = [

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { inspectMachine } from '../../../../src/hosts/systemd/inspect.js';
-import { writeJoinUrl } from '../../../../src/hosts/systemd/join-urls/write-url.js';
-import { JOIN_FILE } from '../../../../src/hosts/systemd/machine.js';
-import { planPreparation } from '../../../../src/hosts/systemd/role-change/plan-preparation.js';
+import { inspectMachine } from '#adapters/hosts/systemd/inspect.js';
+import { writeJoinUrl } from '#adapters/hosts/systemd/join-urls/write-url.js';
+import { JOIN_FILE } from '#adapters/hosts/systemd/machine.js';
+import { planPreparation } from '#adapters/hosts/systemd/role-change/plan-preparation.js';
 import { installed } from '../../../test-fleet/tools/install-script.js';
 import { CONFIG, JOIN_URL, machineOf, stepTo, UNITS } from '../machine.js';
 

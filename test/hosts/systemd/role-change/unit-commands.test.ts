@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Role } from '../../../../src/fleet/fleet.js';
-import { checkPreparation } from '../../../../src/hosts/systemd/role-change/prepare.js';
-import { systemd } from '../../../../src/hosts/systemd/runtime.js';
+import { checkPreparation } from '#adapters/hosts/systemd/role-change/prepare.js';
+import { systemd } from '#adapters/hosts/systemd/runtime.js';
+import type { Role } from '#core/fleet/fleet.js';
 import { collectionNative } from '../../../test-fleet/tools/collection-native.js';
 import { installScript } from '../../../test-fleet/tools/install-script.js';
 import { k3sAnsible, k3sAnsibleOld } from '../../../test-fleet/tools/k3s-ansible.js';

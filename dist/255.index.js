@@ -1,0 +1,223 @@
+export const id = 255;
+export const ids = [255];
+export const modules = {
+
+/***/ 39255:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   download: () => (/* binding */ download)
+/* harmony export */ });
+/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78474);
+/* harmony import */ var _actions_http_client_lib_proxy__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19783);
+/* harmony import */ var undici__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24371);
+/* harmony import */ var _adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(92432);
+/* harmony import */ var _adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95070);
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32789);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19209);
+
+
+
+
+
+
+
+const ATTEMPTS = 3;
+const IDLE_SECONDS = 60;
+const TOTAL_SECONDS = 1800;
+const MAX_PAUSE_MILLISECONDS = 60_000;
+const MAX_REDIRECTS = 20;
+const REDIRECTS = new Set([301, 302, 303, 307, 308]);
+async function download(url, options) {
+    const { totalSeconds = TOTAL_SECONDS } = options;
+    const { signal: deadline, cancel } = (0,_adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_4__/* .runningTimeout */ .X2)(totalSeconds);
+    const signal = options.signal === undefined ? deadline : AbortSignal.any([deadline, options.signal]);
+    const attempt = async () => signal.aborted ? { why: 'was not requested' } : followRedirects(new URL(url), options, signal);
+    const result = await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__/* .waitFor */ .f)(attempt, {
+        sleep: options.sleep ?? (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__/* .realSleep */ .u)(signal),
+        signal,
+        attempts: ATTEMPTS,
+        pauseSeconds: (last, count) => (Buffer.isBuffer(last) ? 0 : pauseAfter(count, last) / 1000),
+        until: (last) => Buffer.isBuffer(last) || !last.isTransient,
+    }).finally(cancel);
+    if (Buffer.isBuffer(result))
+        return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .known */ .eO)(result);
+    if (!signal.aborted)
+        return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .unknown */ .L5)(`${url} ${result.why}`);
+    const cause = deadline.aborted ? `it took more than ${totalSeconds} seconds` : 'the run was cancelled';
+    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .unknown */ .L5)(`${url} could not be downloaded: ${cause}`);
+}
+function pauseAfter(attempt, { retryAfter = '' }) {
+    const requested = /^\d+$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.now();
+    return Math.min(Math.max(attempt * 1000, requested || 0), MAX_PAUSE_MILLISECONDS);
+}
+async function followRedirects(first, options, signal) {
+    try {
+        for (let url = first, redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+            const result = await get(url, options, signal);
+            if (!(result instanceof URL))
+                return result;
+            if (result.protocol !== 'https:' && result.protocol !== url.protocol)
+                return { why: 'redirects to a URL that is not https' };
+            url = result;
+        }
+        return { why: `redirects more than ${MAX_REDIRECTS} times` };
+    }
+    catch (error) {
+        const cause = error instanceof AggregateError ? error.errors[0] : error;
+        return { why: `could not be downloaded: ${(0,_core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__/* .messageOf */ .bD)(cause)}`, isTransient: true };
+    }
+}
+async function get(url, { maxBytes, idleSeconds = IDLE_SECONDS }, signal) {
+    const { promise: ended, reject: end } = Promise.withResolvers();
+    const dispatcher = dispatcherFor(url, end);
+    const listener = (0,node_events__WEBPACK_IMPORTED_MODULE_0__.addAbortListener)(signal, () => end(signal.reason));
+    const idle = setTimeout(() => end(new Error(`nothing arrived for ${idleSeconds} seconds`)), idleSeconds * 1000);
+    const receive = async () => {
+        const { statusCode, headers, body } = await (0,undici__WEBPACK_IMPORTED_MODULE_2__.request)(url, { dispatcher, headers: { 'user-agent': 'fleet-role' } });
+        body.on('error', () => { });
+        if (REDIRECTS.has(statusCode) && typeof headers.location === 'string')
+            return new URL(headers.location, url);
+        if (statusCode !== 200) {
+            const isTransient = statusCode === 429 || statusCode >= 500;
+            return { why: `returned HTTP ${statusCode}`, isTransient, retryAfter: String(headers['retry-after'] ?? '') };
+        }
+        const chunks = [];
+        let size = 0;
+        for await (const chunk of body) {
+            idle.refresh();
+            size += chunk.length;
+            if (size > maxBytes)
+                return { why: `is larger than ${maxBytes / 2 ** 20} MiB` };
+            chunks.push(chunk);
+        }
+        return Buffer.concat(chunks);
+    };
+    try {
+        return await Promise.race([receive(), ended]);
+    }
+    finally {
+        clearTimeout(idle);
+        listener[Symbol.dispose]();
+        await dispatcher.destroy();
+    }
+}
+function dispatcherFor(url, onFailure) {
+    const proxy = (0,_actions_http_client_lib_proxy__WEBPACK_IMPORTED_MODULE_1__/* .getProxyUrl */ .s)(url);
+    if (!proxy?.hostname)
+        return new undici__WEBPACK_IMPORTED_MODULE_2__.Agent();
+    const login = `${proxy.username}:${proxy.password}`;
+    return new undici__WEBPACK_IMPORTED_MODULE_2__.ProxyAgent({
+        uri: proxy.origin,
+        ...(login !== ':' && { token: `Basic ${Buffer.from(login).toString('base64')}` }),
+        clientFactory: (origin, options) => new undici__WEBPACK_IMPORTED_MODULE_2__.Pool(origin, options).on('disconnect', (_origin, _targets, error) => {
+            if (error.code === 'UND_ERR_SOCKET')
+                onFailure(new Error('the proxy closed the connection'));
+        }),
+    });
+}
+
+
+/***/ }),
+
+/***/ 19783:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   s: () => (/* binding */ getProxyUrl)
+/* harmony export */ });
+/* unused harmony export checkBypass */
+function getProxyUrl(reqUrl) {
+    const usingSsl = reqUrl.protocol === 'https:';
+    if (checkBypass(reqUrl)) {
+        return undefined;
+    }
+    const proxyVar = (() => {
+        if (usingSsl) {
+            return process.env['https_proxy'] || process.env['HTTPS_PROXY'];
+        }
+        else {
+            return process.env['http_proxy'] || process.env['HTTP_PROXY'];
+        }
+    })();
+    if (proxyVar) {
+        try {
+            return new DecodedURL(proxyVar);
+        }
+        catch (_a) {
+            if (!proxyVar.startsWith('http://') && !proxyVar.startsWith('https://'))
+                return new DecodedURL(`http://${proxyVar}`);
+        }
+    }
+    else {
+        return undefined;
+    }
+}
+function checkBypass(reqUrl) {
+    if (!reqUrl.hostname) {
+        return false;
+    }
+    const reqHost = reqUrl.hostname;
+    if (isLoopbackAddress(reqHost)) {
+        return true;
+    }
+    const noProxy = process.env['no_proxy'] || process.env['NO_PROXY'] || '';
+    if (!noProxy) {
+        return false;
+    }
+    // Determine the request port
+    let reqPort;
+    if (reqUrl.port) {
+        reqPort = Number(reqUrl.port);
+    }
+    else if (reqUrl.protocol === 'http:') {
+        reqPort = 80;
+    }
+    else if (reqUrl.protocol === 'https:') {
+        reqPort = 443;
+    }
+    // Format the request hostname and hostname with port
+    const upperReqHosts = [reqUrl.hostname.toUpperCase()];
+    if (typeof reqPort === 'number') {
+        upperReqHosts.push(`${upperReqHosts[0]}:${reqPort}`);
+    }
+    // Compare request host against noproxy
+    for (const upperNoProxyItem of noProxy
+        .split(',')
+        .map(x => x.trim().toUpperCase())
+        .filter(x => x)) {
+        if (upperNoProxyItem === '*' ||
+            upperReqHosts.some(x => x === upperNoProxyItem ||
+                x.endsWith(`.${upperNoProxyItem}`) ||
+                (upperNoProxyItem.startsWith('.') &&
+                    x.endsWith(`${upperNoProxyItem}`)))) {
+            return true;
+        }
+    }
+    return false;
+}
+function isLoopbackAddress(host) {
+    const hostLower = host.toLowerCase();
+    return (hostLower === 'localhost' ||
+        hostLower.startsWith('127.') ||
+        hostLower.startsWith('[::1]') ||
+        hostLower.startsWith('[0:0:0:0:0:0:0:1]'));
+}
+class DecodedURL extends URL {
+    constructor(url, base) {
+        super(url, base);
+        this._decodedUsername = decodeURIComponent(super.username);
+        this._decodedPassword = decodeURIComponent(super.password);
+    }
+    get username() {
+        return this._decodedUsername;
+    }
+    get password() {
+        return this._decodedPassword;
+    }
+}
+//# sourceMappingURL=proxy.js.map
+
+/***/ })
+
+};

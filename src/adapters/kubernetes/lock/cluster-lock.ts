@@ -1,0 +1,288 @@
+// The cluster lock, which keeps two runs from changing a cluster at the same time.
+//
+// A run acquires the lock by writing its name into one or two Leases (leases.ts), and renews them every 15 seconds. If
+// the run is killed, the next run sees that the Leases stay unchanged for a minute, and takes them over. A run can
+// therefore lose the lock, for example while its laptop sleeps, so it calls `verify` before each step, and
+// `confirmAfterSleep` before each write within a step.
+
+import { randomUUID } from 'node:crypto';
+import { type Clocks, readAwake, runningTime, sleptFromNow } from '#adapters/os/running-time.js';
+import { type WaitOptions, waitFor } from '#adapters/os/wait.js';
+import { optionToChange } from '#core/messages/option-names.js';
+import { failed, OK, type StepResult } from '#core/operations/step-result.js';
+import { type Known, known, valueOr } from '#core/state/observed/known.js';
+import { quoteWords } from '#core/text/quoting.js';
+import { API_OUTAGE_SECONDS, despiteOutage } from '../kubectl/api-outage.js';
+import type { Servers } from '../kubectl/failover.js';
+import { DEFAULT_TIMEOUT_SECONDS } from '../kubectl/kubectl.js';
+import { formatMinutes } from '../kubectl/poll.js';
+import {
+  COLLECTION_LEASE,
+  LEASE_SECONDS,
+  type Lease,
+  type LeaseVersion,
+  OWN_LEASE,
+  readLeases,
+  specHeldBy,
+  writeLeases,
+} from './leases.js';
+
+export interface ClusterLock {
+  /**
+   * Confirms with the API that the lock is still held. The lock is lost for good after any failure but a timeout.
+   * `nodes` replaces the list of nodes on which the run may stop k3s. With `trustsRenewal`, the API is not asked if the
+   * Leases were renewed on time: they cannot have expired, although an operator may have deleted them since.
+   */
+  verify(nodes?: readonly string[], options?: { readonly trustsRenewal: boolean }): Promise<StepResult>;
+  /** If this machine has slept since the last renewal, makes one attempt to renew the lock. Otherwise it succeeds. */
+  confirmAfterSleep(): Promise<StepResult>;
+  /** Also succeeds if the lock was already lost. After a failure, the lock expires within a minute. */
+  release(): Promise<StepResult>;
+}
+
+export type AcquireResult =
+  | { readonly kind: 'held'; readonly lock: ClusterLock }
+  /** The lock has another holder, which the message names. */
+  | { readonly kind: 'busy'; readonly message: string }
+  /** The Lease could not be read or written. */
+  | { readonly kind: 'no-lock'; readonly message: string }
+  | { readonly kind: 'cancelled' };
+
+export interface LockOptions extends WaitOptions {
+  /** The run's URL, including the attempt. */
+  readonly run: string;
+  /** How long to wait for another holder to release the lock. */
+  readonly lockTimeoutSeconds: number;
+  /**
+   * Set by a recovery that has reset the cluster: when it began, in milliseconds since 1970. A Lease that was last renewed
+   * before then came with the snapshot or the old datastore, and no longer has a holder.
+   */
+  readonly resetAt?: number | undefined;
+  /** Receives a sentence that describes the current wait. */
+  readonly progress: (text: string, limitSeconds?: number) => void;
+  /** Called as soon as a renewal finds that another client has taken or released the lock. */
+  readonly onLost?: (reason: string) => void;
+}
+
+const RENEW_SECONDS = 15;
+export const LOCK_POLL_SECONDS = 5;
+/** A run pauses during an API outage, and gives up after this long. */
+const LOST_SECONDS = 300;
+/** Clock skew cannot explain a Lease that expired this long ago, so it is watched for `LEASE_SECONDS` at most. */
+const ABANDONED_SECONDS = 24 * 3600;
+
+/**
+ * Acquires the cluster lock as soon as it is free or has gone unrenewed for a full Lease duration. Expiry is measured
+ * by adding up this run's own waits, so clock skew and clock adjustments of up to a day have no effect.
+ */
+export async function acquireLock(servers: Servers, options: LockOptions): Promise<AcquireResult> {
+  const { clock, sleep, signal } = options;
+  const holder = `${options.run} ${randomUUID()}`;
+  // By resourceVersion, which every renewal changes: how many seconds this run had waited when it first saw it.
+  const firstSeen = new Map<string, number>();
+  const isHeldAndUnexpired = (lease: Lease, waited: number): boolean => {
+    if (options.resetAt !== undefined && lease.renewTime < options.resetAt) return false;
+    const isAbandoned = (clock() - lease.renewTime) / 1000 > lease.seconds + ABANDONED_SECONDS;
+    const duration = isAbandoned ? Math.min(lease.seconds, LEASE_SECONDS) : lease.seconds;
+    const unchangedSeconds = waited - (firstSeen.get(lease.version) ?? waited);
+    return lease.holder !== '' && unchangedSeconds < duration;
+  };
+  let lastReport = '';
+  // How many seconds this run had waited when the API began to fail. Null while it works.
+  let failingSince: number | null = null;
+
+  // Null asks for another attempt.
+  const tryToAcquire = async (attempt: number): Promise<AcquireResult | null> => {
+    const waited = (attempt - 1) * LOCK_POLL_SECONDS;
+    const leases = await readLeases(servers);
+    if (signal.aborted) return { kind: 'cancelled' };
+    let request = leases.kind === 'unknown' ? failed(leases.why) : OK;
+    const current = valueOr(leases, []);
+    for (const { version } of current) firstSeen.set(version, firstSeen.get(version) ?? waited);
+    const other = current.find((lease) => isHeldAndUnexpired(lease, waited));
+    if (other !== undefined) {
+      const owner = `${withoutUuid(other.holder)} (Lease kube-system/${other.name})`;
+      if (waited >= options.lockTimeoutSeconds) {
+        const message = `The cluster is locked by ${owner}. This run waited ${formatMinutes(waited)}. Retry when the lock is released, or increase ${optionToChange('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
+        return { kind: 'busy', message };
+      }
+      const report = `Waiting for ${owner} to release the lock.`;
+      if (report !== lastReport) options.progress(report, options.lockTimeoutSeconds);
+      lastReport = report;
+    } else if (leases.kind === 'known') {
+      const takenAt = readClocks(options);
+      const written = await writeLeases(servers, leases.value, specHeldBy(holder, takenAt.wall));
+      request = toStepResult(written);
+      const ours = written.kind === 'known' ? written.value : await readIfHeldBy(servers, holder);
+      if (ours !== null && !signal.aborted)
+        return { kind: 'held', lock: hold(servers, holder, ours, takenAt, options) };
+      // The run was cancelled, or got only one of two Leases.
+      await release(servers, holder);
+    }
+    failingSince = request.ok ? null : (failingSince ?? waited);
+    if (!request.ok && failingSince !== null && waited - failingSince >= API_OUTAGE_SECONDS) {
+      const message = `Could not acquire the cluster lock (Lease kube-system/${OWN_LEASE}): ${request.reason}. Check that the Kubernetes API responds on at least one server, then retry.`;
+      return { kind: 'no-lock', message };
+    }
+    return null;
+  };
+  return (await waitFor(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
+}
+
+/** A write can succeed even though its response is lost, so the Leases are read back. */
+async function readIfHeldBy(servers: Servers, holder: string): Promise<readonly Lease[] | null> {
+  const leases = await readLeases(servers);
+  return leases.kind === 'known' && leases.value.every((lease) => lease.holder === holder) ? leases.value : null;
+}
+
+/** The start of a request for the Leases. */
+interface Moment {
+  readonly wall: number;
+  readonly running: number;
+  readonly hasSleptSince: () => boolean;
+}
+
+function readClocks(clocks: Clocks): Moment {
+  return { wall: clocks.clock(), running: runningTime(clocks), hasSleptSince: sleptFromNow(clocks) };
+}
+
+/** Renews the lock until it is released or lost. `renewedAt` is just before it was acquired. */
+function hold(
+  servers: Servers,
+  holder: string,
+  acquired: readonly LeaseVersion[],
+  renewedAt: Moment,
+  options: LockOptions,
+): ClusterLock {
+  const { sleep, signal, onLost } = options;
+  /** The names of the Leases that this run has written. */
+  const held = new Set(acquired.map(({ name }) => name));
+  /** Once this is set, the lock is lost for good. */
+  let lostReason: string | null = null;
+  /** The nodes on which the run may stop k3s, as `verify` last got them and as the collection's Lease lists them. */
+  let wantedNodes = '';
+  let writtenNodes = '';
+  const areNodesWritten = (): boolean => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
+  let isReleased = false;
+  let pendingCheck: Promise<boolean> | null = null;
+  /** The Leases as this run last wrote them. Null after a write whose outcome is unknown. */
+  let written: readonly LeaseVersion[] | null = acquired;
+  const isRenewalDue = (): boolean =>
+    renewedAt.hasSleptSince() || runningTime(options) - renewedAt.running >= RENEW_SECONDS * 1000;
+
+  const renew = async (leases: readonly LeaseVersion[], now: Moment): Promise<boolean> => {
+    const nodes = wantedNodes;
+    written = valueOr(await writeLeases(servers, leases, specHeldBy(holder, now.wall), nodes), null);
+    if (written === null) return false;
+    writtenNodes = nodes;
+    renewedAt = now;
+    for (const { name } of leases) held.add(name);
+    return true;
+  };
+  /** A write succeeds only if no other client has changed the Lease, so only a failure calls for a read. */
+  const renewOrCheck = async (): Promise<boolean> => {
+    const isRenewed = lostReason === null && written !== null && (await renew(written, readClocks(options)));
+    return isRenewed || checkAndRenew();
+  };
+
+  /** Whether this run holds the Leases, which are renewed if due. False if their state is unknown. */
+  const checkAndRenew = async (): Promise<boolean> => {
+    const now = readClocks(options);
+    const leases = await readLeases(servers);
+    // If the collection is installed during the run, its Lease becomes part of the lock.
+    const added = valueOr(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
+    const taken = valueOr(leases, []).find((lease) => lease !== added && lease.holder !== holder);
+    if (taken !== undefined) {
+      const cause = taken.holder === '' ? 'another client released it' : `${withoutUuid(taken.holder)} acquired it`;
+      lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
+      onLost?.(lostReason);
+    }
+    if (lostReason !== null || leases.kind === 'unknown') return false;
+    const isUpToDate = added === undefined && areNodesWritten() && !isRenewalDue();
+    // An expired Lease is safe to renew as long as it still names this run.
+    return isUpToDate || renew(leases.value, now);
+  };
+  /** Concurrent steps share one check. */
+  const confirm = (check: () => Promise<boolean>): Promise<boolean> => {
+    pendingCheck ??= readAwake(options, check).finally(() => {
+      pendingCheck = null;
+    });
+    return pendingCheck;
+  };
+  // Renewal continues after a cancellation, until the lock is released.
+  const timer = setInterval(() => {
+    if (isRenewalDue()) void confirm(renewOrCheck);
+  }, LOCK_POLL_SECONDS * 1000).unref();
+
+  return {
+    async verify(nodes, { trustsRenewal } = { trustsRenewal: false }) {
+      wantedNodes = nodes?.join() ?? wantedNodes;
+      const isCurrent = lostReason === null && areNodesWritten() && !isRenewalDue();
+      if (trustsRenewal && isCurrent) return OK;
+      const check = trustsRenewal ? renewOrCheck : checkAndRenew;
+      // The API may be unavailable during a leader election or a restart.
+      const deadline = runningTime(options) + LOST_SECONDS * 1000;
+      const isHeld = await waitFor(async () => (await confirm(check)) && areNodesWritten(), {
+        sleep,
+        signal,
+        pauseSeconds: LOCK_POLL_SECONDS,
+        until: (isConfirmed) => isConfirmed || lostReason !== null || runningTime(options) >= deadline,
+      });
+      if (isHeld) return OK;
+      if (lostReason !== null || signal.aborted) return failed(lostReason ?? 'The run was cancelled.');
+      const reason = `The Kubernetes API has not responded for ${formatMinutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
+      return { ok: false, reason, hasTimedOut: true };
+    },
+    async confirmAfterSleep() {
+      if (isReleased || !renewedAt.hasSleptSince() || (await confirm(renewOrCheck))) return OK;
+      return failed(lostReason ?? 'The cluster lock could not be confirmed after this machine had slept.');
+    },
+    async release() {
+      isReleased = true;
+      clearInterval(timer);
+      await pendingCheck;
+      return despiteOutage(options, () => release(servers, holder));
+    },
+  };
+}
+
+/** Frees those Leases that still name `holder`. */
+async function release(servers: Servers, holder: string): Promise<StepResult> {
+  const leases = await readLeases(servers);
+  if (leases.kind === 'unknown') return failed(leases.why);
+  const ours = leases.value.filter((lease) => lease.holder === holder);
+  return ours.length === 0 ? OK : toStepResult(await writeLeases(servers, ours, { holderIdentity: null }));
+}
+
+/** The lock as a client sees it that does not try to acquire it. */
+export interface LockState {
+  /** Changes whenever the lock is acquired, renewed or released. */
+  readonly version: string;
+  /** Null if the lock is free. */
+  readonly holder: string | null;
+  /** The lock has expired if its version stays the same for this long. */
+  readonly seconds: number;
+  /** When a held lock expires unless it is renewed, by its holder's clock; NaN if the Lease does not say. */
+  readonly expiresAt: number;
+}
+
+/** Nothing repeats this read, and no lock expires meanwhile, so a busy server gets as long as for any other query. */
+export async function readLockState(servers: Servers): Promise<Known<LockState>> {
+  const leases = await readLeases(servers, DEFAULT_TIMEOUT_SECONDS);
+  if (leases.kind === 'unknown') return leases;
+  const held = leases.value.filter(({ holder }) => holder !== '');
+  return known({
+    version: leases.value.map(({ version }) => version).join(),
+    holder: held[0] === undefined ? null : withoutUuid(held[0].holder),
+    seconds: Math.max(0, ...held.map(({ seconds }) => seconds)),
+    expiresAt: Math.max(0, ...held.map(({ renewTime, seconds }) => renewTime + seconds * 1000)),
+  });
+}
+
+function toStepResult(result: Known<unknown>): StepResult {
+  return result.kind === 'known' ? OK : failed(result.why);
+}
+
+function withoutUuid(holder: string): string {
+  return holder.replace(/ [0-9a-f-]{36}$/, '');
+}

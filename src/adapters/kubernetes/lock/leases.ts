@@ -1,0 +1,105 @@
+// Reads and writes the Leases in kube-system that make up the cluster lock. cluster-lock.ts decides when to do so.
+
+import { type Known, known, unknown } from '#core/state/observed/known.js';
+import type { Servers } from '../kubectl/failover.js';
+import { create, type KubectlCall, mergePatch } from '../kubectl/kubectl.js';
+import { query, runQuery } from '../kubectl/query.js';
+
+/** Prevents two fleet-role runs from changing a cluster at the same time. */
+export const OWN_LEASE = 'fleet-role';
+
+/**
+ * The exadev.github_runner collection holds this Lease for regrading, its role controller and Colima resizes, none of
+ * which begins while it has another holder. Its playbook stops only for its own controller, so this lock does not keep
+ * a playbook run out.
+ */
+export const COLLECTION_LEASE = 'fleet-regrade';
+/** The collection's node recovery does not mark the nodes in this comma-separated list as out of service. */
+const SWAP_NODES = 'github-runner.exadev.com/swap-nodes';
+/** If this namespace exists, the collection's Lease is required even if it has not been created yet. */
+const COLLECTION_NAMESPACE = 'github-runner-platform';
+/** A Lease expires this long after its last update. */
+export const LEASE_SECONDS = 60;
+/** Shorter than the renewal interval, so that one hung server cannot make the lock expire. */
+const REQUEST_SECONDS = 12;
+
+const FIELDS = {
+  name: '.metadata.name',
+  version: '.metadata.resourceVersion',
+  holder: '.spec.holderIdentity',
+  seconds: '.spec.leaseDurationSeconds',
+  renewTime: '.spec.renewTime',
+};
+
+export interface Lease {
+  readonly name: string;
+  /** Empty if the Lease does not exist yet. */
+  readonly version: string;
+  /** Empty if the Lease is free. */
+  readonly holder: string;
+  readonly seconds: number;
+  /** Milliseconds since 1970 by the holder's clock; NaN if the Lease does not say. */
+  readonly renewTime: number;
+}
+
+export type LeaseVersion = Pick<Lease, 'name' | 'version'>;
+
+/** Reads fleet-role's Lease and, if the collection is installed, the collection's. A missing one counts as free. */
+export async function readLeases(servers: Servers, seconds = REQUEST_SECONDS): Promise<Known<readonly Lease[]>> {
+  const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);
+  const namespaces = ['namespaces/kube-system', `namespaces/${COLLECTION_NAMESPACE}`] as const;
+  const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'] as const;
+  const rows = await runQuery(servers, query(args, FIELDS, parseLease), seconds);
+  if (rows.kind === 'unknown') return rows;
+  const find = (name: string): Lease | undefined => rows.value.find((row) => row.name === name);
+  // A missing Lease prints nothing, so kube-system is listed as proof that the query itself worked.
+  if (find('kube-system') === undefined) return unknown('the API did not return the kube-system namespace');
+  const usesCollection = find(COLLECTION_LEASE) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
+  const inUse = usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE];
+  return known(inUse.map((name) => find(name) ?? parseLease({ name })));
+}
+
+function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '' }): Lease {
+  return { name, version, holder, seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
+}
+
+const PRINT_VERSION = '--output=jsonpath={.metadata.resourceVersion}';
+
+/**
+ * Updates each Lease only if it still has this version, so only one of two competing runs succeeds. Returns the new
+ * versions. `nodes` is the value of the annotation `SWAP_NODES`, which is removed if it is empty.
+ */
+export async function writeLeases(
+  servers: Servers,
+  leases: readonly LeaseVersion[],
+  spec: object,
+  nodes = '',
+): Promise<Known<readonly LeaseVersion[]>> {
+  const calls = leases.map((lease) => writeCall(lease, spec, nodes));
+  const results = await servers.run(
+    calls.map((call) => ({ ...call, args: [...call.args, PRINT_VERSION] })),
+    REQUEST_SECONDS,
+  );
+  const failure = results.find((result) => result.kind !== 'ok');
+  if (failure !== undefined) return unknown(failure.why);
+  const versions = results.map((result) => (result.kind === 'ok' ? result.text.trim() : ''));
+  return known(leases.map(({ name }, index) => ({ name, version: versions[index] ?? '' })));
+}
+
+function writeCall({ name, version }: LeaseVersion, spec: object, nodes: string): KubectlCall {
+  const annotations = name === COLLECTION_LEASE ? { [SWAP_NODES]: nodes || null } : undefined;
+  if (version === '') {
+    // A null deletes an annotation only in a patch, so a new Lease gets none in that case.
+    const metadata = { name, namespace: 'kube-system', annotations: nodes === '' ? undefined : annotations };
+    return create({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
+  }
+  const lease = ['leases.coordination.k8s.io', name, '--namespace=kube-system'];
+  return { args: mergePatch(lease, { metadata: { resourceVersion: version, annotations }, spec }) };
+}
+
+/** The spec of a Lease that `holder` has acquired or renewed at the time `now`. */
+export function specHeldBy(holder: string, now: number): object {
+  // Kubernetes requires microsecond precision in this field.
+  const renewTime = new Date(now).toISOString().replace(/Z$/, '000Z');
+  return { holderIdentity: holder, leaseDurationSeconds: LEASE_SECONDS, renewTime };
+}

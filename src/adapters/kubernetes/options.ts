@@ -1,0 +1,27 @@
+import type { ClusterAction, Step } from '#core/operations/step.js';
+import type { LastAppliedRecord } from '#core/state/observed/last-applied-record.js';
+import type { LockOptions } from './lock/cluster-lock.js';
+
+export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }>;
+
+export interface ClusterOptions extends LockOptions {
+  /** The record to store when the apply is complete. */
+  readonly record: Pick<LastAppliedRecord, 'commit' | 'repository'>;
+  /** Possible names of the runner pod in which fleet-role itself runs. */
+  readonly runner: readonly string[];
+  /** Label selector of the pods that may run jobs. */
+  readonly runnerSelector: string;
+  /** How long a drain waits for runner jobs to finish. */
+  readonly drainTimeoutSeconds: number;
+  /** How long any other wait may take. */
+  readonly stepTimeoutSeconds: number;
+}
+
+export interface StepOptions extends ClusterOptions {
+  /**
+   * The ready pods of each kube-system Deployment, by baseline key, as of this run's last successful `awaitWorkloads`.
+   * k3s applies its manifests in the background, so a Deployment can fail just after that wait. The next node's
+   * baseline starts from these counts, because it would otherwise accept the failure as normal.
+   */
+  readonly recovered: Map<string, number>;
+}

@@ -1,0 +1,285 @@
+// The kubectl queries for pods, Nodes, PodDisruptionBudgets and volumes, which drains and preflight checks share. Each
+// query names the fields that it needs as JSONPaths, and converts their text to an object (see query.ts).
+
+import { type Known, known, valueOr } from '#core/state/observed/known.js';
+import { DNS_SELECTOR, isDnsPod } from '#core/state/pods/dns.js';
+import { Placement } from '#core/state/pods/scheduling.js';
+import {
+  type Controller,
+  type DisruptionBudget,
+  isFinished,
+  keyOf,
+  type Placeable,
+  type Pod,
+  type Resources,
+  type SchedulingNode,
+  SYSTEM_NAMESPACE,
+  type Volume,
+  WORKFLOW_LABEL,
+  type Workloads,
+} from '#core/state/pods/workloads.js';
+import { type Kubectl, type KubectlResult, UNKNOWN_TYPE } from '../kubectl/kubectl.js';
+import { combine, json, type Query, query, runQuery } from '../kubectl/query.js';
+
+export const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.name' };
+export const READY_FIELD = '.status.conditions[?(@.type=="Ready")].status';
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+
+/** The fields of a pod spec that decide on which nodes the pod can run. */
+const SPEC_FIELDS = {
+  volumes: '.volumes',
+  nodeSelector: '.nodeSelector',
+  nodeAffinity: `.affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms`,
+  antiAffinity: `.affinity.podAntiAffinity.${REQUIRED}`,
+  tolerations: '.tolerations',
+  priorityClass: '.priorityClassName',
+  cpu: '.containers[*].resources.requests.cpu',
+  memory: '.containers[*].resources.requests.memory',
+};
+
+type PlaceableCells = Readonly<Record<keyof typeof SPEC_FIELDS | keyof typeof NAME_FIELDS, string>>;
+
+/** `spec` is the path of a pod spec. Container specs and annotations can hold secrets, so they stay on the server. */
+function placeableFields(spec: string): PlaceableCells {
+  const fields = Object.entries(SPEC_FIELDS).map(([name, path]) => [name, spec + path]);
+  return { ...NAME_FIELDS, ...Object.fromEntries(fields) };
+}
+
+function parsePlaceable(cells: PlaceableCells): Placeable {
+  return {
+    namespace: cells.namespace,
+    name: cells.name,
+    claims: json<readonly PodVolume[]>(cells.volumes, []).flatMap(
+      (each) => each.persistentVolumeClaim?.claimName ?? [],
+    ),
+    nodeSelector: json(cells.nodeSelector, {}),
+    nodeAffinity: json(cells.nodeAffinity, null),
+    antiAffinity: json(cells.antiAffinity, []),
+    tolerations: json(cells.tolerations, []),
+    requests: sumResources(cells.cpu, cells.memory),
+    isCritical: cells.priorityClass.startsWith('system-'),
+  };
+}
+
+const POD_FIELDS = {
+  ...placeableFields('.spec'),
+  uid: '.metadata.uid',
+  labels: '.metadata.labels',
+  owners: '.metadata.ownerReferences',
+  deletionTimestamp: '.metadata.deletionTimestamp',
+  finalizers: '.metadata.finalizers',
+  node: '.spec.nodeName',
+  phase: '.status.phase',
+  ready: READY_FIELD,
+  waiting: '.status.containerStatuses[*].state.waiting.reason',
+  scheduled: '.status.conditions[?(@.type=="PodScheduled")]',
+};
+
+/** `owners` is the cell of `.metadata.ownerReferences`. */
+export function parseController(owners: string): Controller | null {
+  const references = json<readonly (Controller & { readonly controller?: boolean })[]>(owners, []);
+  return references.find(({ controller }) => controller) ?? null;
+}
+
+interface PodVolume {
+  readonly name: string;
+  readonly persistentVolumeClaim?: { readonly claimName: string };
+  readonly ephemeral?: object;
+  readonly hostPath?: { readonly path: string };
+}
+
+/** `filters` are kubectl's selector options. */
+export function podQuery(...filters: readonly string[]): Query<Pod> {
+  return query(['pods', '--all-namespaces', ...filters], POD_FIELDS, (cells): Pod => {
+    const { uid, node, phase, deletionTimestamp } = cells;
+    const mounted = json<readonly PodVolume[]>(cells.volumes, []);
+    return {
+      ...parsePlaceable(cells),
+      uid,
+      node,
+      phase,
+      deletionTimestamp,
+      ready: cells.ready === 'True',
+      labels: json(cells.labels, {}),
+      controller: parseController(cells.owners),
+      finalizers: json(cells.finalizers, []),
+      ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
+      hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
+      waitingReason: cells.waiting.split(' ')[0] ?? '',
+      schedulingError: json<{ message?: string }>(cells.scheduled, {}).message ?? '',
+    };
+  });
+}
+
+/** Lists the pods that match runner-selector, as `namespace/name`. */
+export function runnerQuery(selector: string, ...filters: readonly string[]): Query<string> {
+  return query(['pods', '--all-namespaces', `--selector=${selector}`, ...filters], NAME_FIELDS, keyOf);
+}
+
+/** The error, if a `runnerQuery` failed because of its selector. */
+export function selectorError(result: KubectlResult | undefined): string | null {
+  return result?.kind === 'refused' && /\(BadRequest\)|unable to parse requirement/.test(result.why)
+    ? result.why
+    : null;
+}
+
+const BUDGET_STATUS = {
+  allowed: '.status.disruptionsAllowed',
+  expected: '.status.expectedPods',
+  desired: '.status.desiredHealthy',
+};
+
+export const BUDGETS: Query<DisruptionBudget> = query(
+  ['poddisruptionbudgets.policy', '--all-namespaces'],
+  { ...NAME_FIELDS, selector: '.spec.selector', owners: '.metadata.ownerReferences', ...BUDGET_STATUS },
+  ({ namespace, name, selector, owners, allowed, expected, desired }) => ({
+    namespace,
+    name,
+    selector: json(selector, null),
+    disruptionsAllowed: Number(allowed),
+    slack: Number.parseInt(expected, 10) - Number.parseInt(desired, 10),
+    owner: json<readonly Controller[]>(owners, [])[0] ?? null,
+  }),
+);
+
+export const NODES: Query<SchedulingNode> = query(
+  ['nodes'],
+  {
+    name: '.metadata.name',
+    labels: '.metadata.labels',
+    taints: '.spec.taints',
+    unschedulable: '.spec.unschedulable',
+    ready: READY_FIELD,
+    cpu: '.status.allocatable.cpu',
+    memory: '.status.allocatable.memory',
+  },
+  (cells) => ({
+    name: cells.name,
+    labels: json(cells.labels, {}),
+    taints: json(cells.taints, []),
+    unschedulable: cells.unschedulable === 'true',
+    ready: cells.ready === 'True',
+    allocatable: sumResources(cells.cpu, cells.memory),
+  }),
+);
+
+const VOLUMES: Query<Volume> = query(
+  ['persistentvolumes'],
+  {
+    name: '.metadata.name',
+    claim: '.spec.claimRef',
+    nodeAffinity: '.spec.nodeAffinity.required.nodeSelectorTerms',
+    hostPath: '.spec.hostPath.path',
+    localPath: '.spec.local.path',
+    phase: '.status.phase',
+  },
+  ({ name, claim, nodeAffinity, hostPath, localPath, phase }) => ({
+    name,
+    claim: phase === 'Released' || phase === 'Failed' ? null : json(claim, null),
+    nodeAffinity: json(nodeAffinity, null),
+    isHostPath: hostPath !== '',
+    path: hostPath || localPath,
+  }),
+);
+
+/** The nodes other than `node`, with the pods that they have now. */
+export async function observeOtherNodes(kubectl: Kubectl, node: string): Promise<Known<Placement>> {
+  const all = podQuery();
+  const lists = combine({ Pod: all, Node: NODES, PersistentVolume: VOLUMES });
+  const [listed] = await kubectl.run([lists]);
+  const pods = all.parse(lists.resultFor('Pod', listed));
+  const nodes = NODES.parse(lists.resultFor('Node', listed));
+  const volumes = VOLUMES.parse(lists.resultFor('PersistentVolume', listed));
+  if (pods.kind === 'unknown') return pods;
+  if (nodes.kind === 'unknown') return nodes;
+  if (volumes.kind === 'unknown') return volumes;
+  const others = nodes.value.filter(({ name }) => name !== node);
+  return known(
+    new Placement(
+      others,
+      pods.value.filter((pod) => !isFinished(pod)),
+      volumes.value,
+    ),
+  );
+}
+
+/** Each argument is a space-separated list of quantities to add up. */
+function sumResources(cpu: string, memory: string): Resources {
+  const sum = (quantities: string): number =>
+    quantities.split(' ').reduce((total, each) => total + parseQuantity(each), 0);
+  return { cpu: sum(cpu), memory: sum(memory) };
+}
+
+/** The suffixes from 1000^-3 to 1000^6. */
+const DECIMAL_SUFFIXES = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
+const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
+
+/** Converts a Kubernetes quantity, such as `500m` or `2Gi`, to a number. */
+function parseQuantity(quantity: string): number {
+  const [, number = '', suffix = ''] = /^(.*?)([a-z]*)$/i.exec(quantity) ?? [];
+  const factor = suffix.endsWith('i')
+    ? 1024 ** BINARY_SUFFIXES.indexOf(suffix)
+    : 1000 ** (DECIMAL_SUFFIXES.indexOf(suffix) - 3);
+  return Number(number) * factor;
+}
+
+/** The pod templates of Actions Runner Controller's scale sets. */
+const SCALE_SETS = query(
+  ['autoscalingrunnersets.actions.github.com', '--all-namespaces'],
+  placeableFields('.spec.template.spec'),
+  parsePlaceable,
+);
+
+const DNS_DEPLOYMENTS = query(
+  ['deployments.apps', `--namespace=${SYSTEM_NAMESPACE}`, `--selector=${DNS_SELECTOR}`],
+  { ...NAME_FIELDS, replicas: '.spec.replicas' },
+  ({ replicas }) => replicas,
+);
+
+/** Without a DNS pod, only the Deployment tells an outage from a cluster that has CoreDNS disabled. */
+async function observeDns(kubectl: Kubectl, pods: Known<readonly Pod[]>): Promise<Workloads['dns']> {
+  if (pods.kind === 'unknown') return pods;
+  if (pods.value.some(isDnsPod)) return known('enabled');
+  const deployments = await runQuery(kubectl, DNS_DEPLOYMENTS);
+  if (deployments.kind === 'unknown') return deployments;
+  if (deployments.value.length === 0) return known('disabled');
+  return known(deployments.value.every((replicas) => replicas === '0') ? 'scaled-to-zero' : 'enabled');
+}
+
+const OBSERVE_SECONDS = 90;
+
+export async function observeWorkloads(kubectl: Kubectl, selector: string): Promise<Workloads> {
+  const [all, selected] = [podQuery(), runnerQuery(selector)];
+  const lists = combine({ Pod: all, Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
+  const [sets, listed, runners] = await kubectl.run([SCALE_SETS, lists, selected], OBSERVE_SECONDS);
+  const pods = all.parse(lists.resultFor('Pod', listed));
+  const lacksController = sets?.kind === 'refused' && sets.why.includes(UNKNOWN_TYPE);
+  const why = selectorError(runners);
+  return {
+    runners: why === null ? selected.parse(runners) : { kind: 'invalid', why },
+    pods,
+    scaleSets: lacksController ? known([]) : SCALE_SETS.parse(sets),
+    dns: await observeDns(kubectl, pods),
+    nodes: NODES.parse(lists.resultFor('Node', listed)),
+    budgets: BUDGETS.parse(lists.resultFor('PodDisruptionBudget', listed)),
+    volumes: VOLUMES.parse(lists.resultFor('PersistentVolume', listed)),
+  };
+}
+
+/** The nodes of the pods with one of these names, and of their workflow pods. A failed query rules no node out. */
+export async function findOwnNodes(kubectl: Kubectl, candidates: readonly string[]): Promise<Known<readonly string[]>> {
+  const names = [...new Set(candidates)].filter((name) => /^[a-z0-9][-a-z0-9.]*$/.test(name));
+  if (names.length === 0) return known([]);
+  const queries = [
+    ...names.map((name) => podQuery(`--field-selector=metadata.name=${name}`)),
+    podQuery(`--selector=${WORKFLOW_LABEL}`),
+  ];
+  const results = await kubectl.run(queries);
+  const lists = queries.map((each, index) => each.parse(results[index]));
+  const failure = lists.find((each) => each.kind === 'unknown');
+  if (failure !== undefined) return failure;
+  const own = lists
+    .flatMap((each) => valueOr(each, []))
+    .filter((pod) => names.includes(pod.name) || names.includes(pod.labels[WORKFLOW_LABEL] ?? ''));
+  return known([...new Set(own.filter((pod) => pod.node !== '' && !isFinished(pod)).map(({ node }) => node))]);
+}

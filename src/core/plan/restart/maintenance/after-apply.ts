@@ -1,0 +1,80 @@
+import { isUpgradeSettingInEffect } from '#core/fleet/diff/version-edits.js';
+import type { Refusal } from '#core/operations/refusal.js';
+import { quoteCommands, remedyOf } from '#core/operations/remedy.js';
+import type { Intent, MaintenanceRequest } from '#core/state/cluster-state.js';
+import type { Facts } from '#core/state/facts.js';
+import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import {
+  findFailedNode,
+  findManualUpgrade,
+  findNodeAwaitingWorkloads,
+  formatTarget,
+  hasUnfinishedUpgrade,
+  isAmong,
+  listHaltedHosts,
+  runsNewerVersion,
+  runsOlderVersion,
+} from '#core/state/upgrade/progress.js';
+import { namesOf } from '#core/text/lists.js';
+import { adviseOnHalted, findServerNeedingRestore } from './go-back-advice.js';
+import { retargetsRecord } from './match-record.js';
+import { isLeftForLater, listUnfinishedHosts } from './select-hosts.js';
+import { describeUnfinished } from './unfinished.js';
+
+// When an apply ends with an upgrade. That upgrade is the one that `fleet-role upgrade` makes, with one difference: any
+// merge can start it, so it never takes a decision that belongs to the operator. It does not try a release again that
+// has failed on a node, and it does not follow a revert by downgrading.
+//
+// For example, v1.34.2 crashes on n2, and the operator repairs n2 by hand. The next merge only adds an SSH option. Its
+// apply must not take v1.34.2 to n3.
+
+const UPGRADE = { kind: 'maintenance', mode: 'upgrade' } as const;
+
+/** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with or a record to finish. */
+export function isUpgradeDue(facts: Facts): boolean {
+  if (!isUpgradeSettingInEffect(facts.state.desired.cluster)) return false;
+  if (hasUnfinishedUpgrade(facts)) return true;
+  if (findManualUpgrade(facts) !== undefined) return false;
+  return facts.hosts.some((host) => runsOlderVersion(host) && !isLeftForLater(facts, host));
+}
+
+/** The intent of the upgrade of these clusters, from that of the apply which precedes it. */
+export function asUpgradeAfterApply(intent: Intent, clusters: readonly string[]): Intent {
+  const maintenance: MaintenanceRequest = {
+    mode: 'upgrade',
+    host: null,
+    clusters,
+    followsApply: true,
+    usesCommand: false,
+    allowsUnchanged: false,
+    abandons: false,
+    timeoutSeconds: 0,
+    ansibleRun: null,
+  };
+  return { ...intent, mode: 'upgrade', maintenance, skipsRollout: true, forceUnreachable: false };
+}
+
+/** Why only the operator may begin or continue this upgrade; empty if an apply may. */
+export function checkUnattended(facts: Facts): readonly Refusal[] {
+  const record = currentMaintenance(facts);
+  // Slow workloads are no failure of the release. The upgrade waits for them again before it goes on.
+  const slow = findNodeAwaitingWorkloads(facts);
+  const halted = listHaltedHosts(facts).filter(
+    (host) => slow === undefined || isAmong(host.declaredVersion, facts.members.record?.haltedUpgrade),
+  );
+  if (record !== null) {
+    // A node that failed last has its version already, so it is not among the halted hosts.
+    const failed = findFailedNode(facts);
+    const isStillFailed =
+      failed !== slow && failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
+    const unfinished = [...listUnfinishedHosts(facts, record), ...(failed ? [failed] : [])];
+    const needsDowngrade = unfinished.some(runsNewerVersion) || findServerNeedingRestore(facts) !== undefined;
+    const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
+    return needsOperator ? [describeUnfinished(facts, record)] : [];
+  }
+  const [first, ...others] = halted;
+  if (first === undefined) return [];
+  const cause = `The upgrade to ${formatTarget(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
+  const message = `${cause} ${adviseOnHalted(facts, [first, ...others])} To try it again instead, run ${quoteCommands(UPGRADE)}.`;
+  return [{ code: 'maintenance-pending', message, hosts: namesOf(halted), remedy: remedyOf(UPGRADE) }];
+}

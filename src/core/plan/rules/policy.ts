@@ -1,0 +1,70 @@
+import { bareOption, optionNoun, optionValue } from '#core/messages/option-names.js';
+import type { Refusal } from '#core/operations/refusal.js';
+import { APPLY, quoteCommands, remedyOf } from '#core/operations/remedy.js';
+import type { Facts } from '#core/state/facts.js';
+import type { HostFacts } from '#core/state/host-facts.js';
+import { isGivenUp } from '#core/state/lost-hosts/absence.js';
+
+/** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
+export function checkPolicies(facts: Facts): readonly Refusal[] {
+  const { state, hosts, members } = facts;
+  if (state.intent.review === undefined && !state.intent.skipGuards) return [];
+  if (!state.observed.isLive || !members.isApiUp) return [];
+  return hosts
+    .filter(changesRoleOrMembership)
+    .flatMap((host) => checkReviewed(facts, host) ?? checkGuardsActive(facts, host) ?? []);
+}
+
+/** The plan of a merged pull request must have shown the change, and that the host is treated as lost if it is. */
+function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
+  const { desired, intent } = facts.state;
+  const { review } = intent;
+  if (review === undefined) return null;
+  const reliesOnLoss = host.isMember && isGivenUp(facts, host) && !intent.forceUnreachable;
+  const wasShown = (what: HostFacts['desiredRole'] | 'lost'): boolean =>
+    review.includes(desired.cluster.name, host.name, what);
+  if (wasShown(host.desiredRole) && (!reliesOnLoss || wasShown('lost'))) return null;
+  const cause = `${describeChange(host)}${reliesOnLoss ? ' as a lost machine' : ''}. ${review.reason}`;
+  const refusal = { code: 'plan-differs', hosts: [host.name] } as const;
+  if (review.exemptsManualRuns) {
+    const message = `${cause} To accept this plan, run ${quoteCommands(APPLY)}. Otherwise, correct the inventory or revert the merge that declared it.`;
+    return { ...refusal, message, remedy: remedyOf(APPLY) };
+  }
+  const message = `${cause} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
+  return { ...refusal, message };
+}
+
+/** A role change needs the guards. If fleet-role may not install them, they must be active already. */
+function checkGuardsActive({ state }: Facts, host: HostFacts): Refusal | null {
+  if (!state.intent.skipGuards || !lacksGuards(host)) return null;
+  const message = `${describeChange(host)}, but its guards are not active and ${bareOption('install-guards')} is never. Activate the guards, or remove that ${optionNoun()}.`;
+  return { code: 'guards', message, hosts: [host.name] };
+}
+
+function describeChange({ name, desiredRole }: HostFacts): string {
+  const change = desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`;
+  return `${name} would ${change}`;
+}
+
+/** Based on observed state, because an apply also makes changes that no inventory diff contains. */
+function changesRoleOrMembership(host: HostFacts): boolean {
+  const { desiredRole, node } = host;
+  if (host.needsMemberRemoval) return true;
+  if (desiredRole === 'nobody') return node !== null || host.isUp('server') || host.isUp('agent');
+  if (!host.isProvisioned) return false;
+  if (desiredRole === 'agent') {
+    const startsAsNewAgent = !host.isUp('agent') && (node === null || node.hasServerMetadata);
+    return host.isUp('server') || startsAsNewAgent;
+  }
+  // A running server is not listed as a member on SQLite, or while the member list is unavailable.
+  const isUnlistedServer = host.isUp('server') && (host.isOnSqlite || host.member === 'unknown');
+  return !host.isMember && !isUnlistedServer;
+}
+
+function lacksGuards(host: HostFacts): boolean {
+  const services = [host.service('server'), host.service('agent')];
+  return (
+    host.current?.hasGuards === false ||
+    services.some((service) => service !== null && service.state !== 'absent' && !service.guarded)
+  );
+}

@@ -1,0 +1,229 @@
+import { listNames } from '#core/text/lists.js';
+import { type Known, known } from '../observed/known.js';
+import type { Taint } from '../role-change/taints.js';
+
+// The parts of Kubernetes objects that drains and workload checks read.
+
+export type Labels = Readonly<Record<string, string>>;
+
+export interface Requirement {
+  readonly key: string;
+  readonly operator: string;
+  readonly values?: readonly string[];
+}
+
+export interface LabelSelector {
+  readonly matchLabels?: Labels;
+  readonly matchExpressions?: readonly Requirement[];
+}
+
+export interface NodeSelectorTerm {
+  readonly matchExpressions?: readonly Requirement[];
+  readonly matchFields?: readonly Requirement[];
+}
+
+interface PodAffinityTerm {
+  readonly topologyKey: string;
+  readonly labelSelector?: LabelSelector;
+  readonly namespaces?: readonly string[];
+}
+
+export interface Toleration extends Partial<Taint> {
+  readonly operator?: string;
+}
+
+/** CPU in cores, memory in bytes. */
+export type Resources = Readonly<Record<'cpu' | 'memory', number>>;
+
+export interface NamespacedName {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** What decides where a pod can run. A runner scale set has it in its pod template. */
+export interface Placeable extends NamespacedName {
+  /** The PersistentVolumeClaims that outlive the pod. */
+  readonly claims: readonly string[];
+  readonly nodeSelector: Labels;
+  /** Required terms only. */
+  readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
+  readonly antiAffinity: readonly PodAffinityTerm[];
+  readonly tolerations: readonly Toleration[];
+  readonly requests: Resources;
+  /** It has one of Kubernetes' critical priority classes, so the scheduler preempts other pods for it. */
+  readonly isCritical: boolean;
+}
+
+export interface Controller {
+  readonly apiVersion?: string;
+  readonly kind: string;
+  readonly name: string;
+}
+
+export interface Pod extends Placeable {
+  readonly uid: string;
+  readonly labels: Labels;
+  /** Empty until the pod is scheduled. */
+  readonly node: string;
+  readonly phase: string;
+  /** The Ready condition. */
+  readonly ready: boolean;
+  readonly controller: Controller | null;
+  /** When the grace period of a terminating pod ends; empty for any other pod. */
+  readonly deletionTimestamp: string;
+  readonly finalizers: readonly string[];
+  /** The PersistentVolumeClaims that are deleted with the pod. */
+  readonly ephemeralClaims: readonly string[];
+  readonly hostPaths: readonly string[];
+  /** Why a container does not run, such as ImagePullBackOff; empty if none is waiting. */
+  readonly waitingReason: string;
+  /** Why the scheduler cannot place the pod; empty if it has not said so. */
+  readonly schedulingError: string;
+}
+
+export interface SchedulingNode {
+  readonly name: string;
+  readonly labels: Labels;
+  readonly taints: readonly Taint[];
+  readonly ready: boolean;
+  readonly unschedulable: boolean;
+  readonly allocatable: Resources;
+}
+
+export interface DisruptionBudget extends NamespacedName {
+  readonly selector: LabelSelector | null;
+  readonly disruptionsAllowed: number;
+  /** How many more pods it covers than it requires. NaN without a status. */
+  readonly slack: number;
+  /** The object of the operator that owns the budget. That operator may relax it after a cordon, and undoes edits. */
+  readonly owner: Controller | null;
+}
+
+export interface Volume {
+  readonly name: string;
+  /** Null if the volume is unclaimed or released. */
+  readonly claim: NamespacedName | null;
+  readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
+  readonly isHostPath: boolean;
+  /** Where a `local` or `hostPath` volume is on its node; empty for any other. */
+  readonly path: string;
+}
+
+/** Actions Runner Controller's container hooks set this label to the name of the runner pod. */
+export const WORKFLOW_LABEL = 'runner-pod';
+
+export const SYSTEM_NAMESPACE = 'kube-system';
+
+export function keyOf({ namespace, name }: NamespacedName): string {
+  return `${namespace}/${name}`;
+}
+
+export function isFinished({ phase }: Pod): boolean {
+  return phase === 'Succeeded' || phase === 'Failed';
+}
+
+export function isTerminating(pod: Pod): boolean {
+  return pod.deletionTimestamp !== '';
+}
+
+/** The pod has not finished, and is not being deleted. */
+export function isActivePod(pod: Pod): boolean {
+  return !isFinished(pod) && !isTerminating(pod);
+}
+
+export function describeUnready({ name, node, phase, waitingReason }: Pod): string {
+  if (node === '') return `${name} is not scheduled`;
+  if (waitingReason !== '') return `${name} on ${node} is in ${waitingReason}`;
+  return `${name} on ${node} is ${phase === 'Running' ? 'not ready' : phase}`;
+}
+
+/**
+ * A pod of k3s's Helm controller that is at work. An interruption can leave its chart in `pending-upgrade`. A chart
+ * that fails is retried for days, so a pod that waits for its next attempt does not count.
+ */
+export function isRunningHelm(pod: Pod): boolean {
+  const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
+  return isHelm && isActivePod(pod) && !/BackOff|Err/.test(pod.waitingReason);
+}
+
+/** DaemonSet pods and static pods, which their Node owns, are never evicted. */
+export function isEvictable({ controller }: Pod): boolean {
+  return controller?.kind !== 'DaemonSet' && controller?.kind !== 'Node';
+}
+
+/** A pod that runs the containers of a runner's job, possibly on another node than the runner. */
+export function isWorkflowPod(pod: Pod): boolean {
+  return WORKFLOW_LABEL in pod.labels;
+}
+
+/** The pod owners of Actions Runner Controller's current and legacy modes. */
+export function hasRunnerOwner({ controller }: Pod): boolean {
+  return controller?.kind === 'EphemeralRunner' || controller?.kind === 'Runner';
+}
+
+/** Its controller keeps a number of replicas, and does not react to a cordon as an operator may. */
+export function isReplica({ controller }: Pick<Pod, 'controller'>): boolean {
+  return controller?.kind === 'ReplicaSet' || controller?.kind === 'StatefulSet';
+}
+
+const LIST_LIMIT = 20;
+
+/** Formats a list of Kubernetes objects, of which a message shows more than it does of hosts. */
+export function listObjects(items: readonly string[]): string {
+  return listNames(items, LIST_LIMIT);
+}
+
+/** The evidence for the workload checks. Each list covers the whole cluster. */
+export interface Workloads {
+  /** The `namespace/name` of each pod that matches runner-selector. */
+  readonly runners: Known<readonly string[]> | { readonly kind: 'invalid'; readonly why: string };
+  readonly pods: Known<readonly Pod[]>;
+  readonly nodes: Known<readonly SchedulingNode[]>;
+  readonly budgets: Known<readonly DisruptionBudget[]>;
+  readonly volumes: Known<readonly Volume[]>;
+  /** The pod templates of Actions Runner Controller's scale sets. An idle one may have no pod. */
+  readonly scaleSets: Known<readonly Placeable[]>;
+  /** `disabled`: the cluster has neither a DNS pod nor its Deployment. */
+  readonly dns: Known<'enabled' | 'disabled' | 'scaled-to-zero'>;
+}
+
+export const NO_WORKLOADS: Workloads = {
+  runners: known([]),
+  pods: known([]),
+  nodes: known([]),
+  budgets: known([]),
+  volumes: known([]),
+  scaleSets: known([]),
+  dns: known('disabled'),
+};
+
+/** A node whose pods a plan evicts or stops. */
+export interface DisruptedNode {
+  /** The inventory name. */
+  readonly host: string;
+  readonly node: string;
+  /** False under `drain: none`, and for a node that is not Ready. */
+  readonly isDrained: boolean;
+  /** The drain only waits for runner jobs. */
+  readonly keepsPods?: boolean;
+  /** The drain leaves in place the pods that a budget blocks, and those that no other node admits. */
+  readonly keepsBlocked?: boolean;
+  readonly keepsTied?: boolean;
+  /** The drain leaves the DNS pods in place. */
+  readonly keepsDns?: boolean;
+  /** The pods that are not evicted keep running, as when only a systemd unit is restarted. */
+  readonly podsSurvive?: boolean;
+  /** It is a server that starts with a release that no server runs yet. */
+  readonly upgradesServer?: boolean;
+  /**
+   * The nodes that are not Ready, and that no step before its drain starts or deletes. Their replicas may use up a
+   * disruption budget.
+   */
+  readonly deadNodes?: readonly string[];
+  /**
+   * How many of the plan's Node changes precede its drain. Its pods must fit on the Nodes as those changes leave them.
+   */
+  readonly earlierChanges?: number;
+  /** The plan deletes the Node. */
+  readonly isRemoved: boolean;
+}

@@ -1,0 +1,119 @@
+// The problems of a status that concern the cluster as a whole. The checks are independent of each other, and their
+// order is that of the report.
+
+import { findOwnPod } from '#core/diagnosis/cluster/own-pod.js';
+import { findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
+import { finding, findingToAdvice } from '#core/diagnosis/finding.js';
+import { diagnoseCluster } from '#core/diagnosis/views/status.js';
+import { APPLY, STATUS } from '#core/operations/remedy.js';
+import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
+import type { Facts } from '#core/state/facts.js';
+import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
+import { checkAvailability } from './availability.js';
+import { checkDatabase, checkServers, checkSnapshotAge } from './datastore-problems.js';
+import { asWarning, error, errorFromInventory, errorFromNotice, type Fault, warning } from './fault.js';
+import type { ClusterReadings } from './status-json.js';
+
+/**
+ * `facts` is what any run observes. `evidence` is what only a status collects, such as the lock and the snapshots, and
+ * `readings` is the summary of both that the report shows.
+ */
+export function findClusterProblems(
+  facts: Facts,
+  readings: ClusterReadings,
+  evidence: StatusEvidence,
+): readonly Fault[] {
+  return [
+    ...checkAvailability(facts, readings, evidence),
+    ...checkLock(facts, readings, evidence),
+    ...checkDatabase(facts, readings),
+    ...checkServers(facts, evidence),
+    ...checkOwnPod(facts, evidence),
+    ...checkGeneralConditions(facts),
+    ...checkSnapshotAge(facts, readings, evidence),
+    ...checkPlaybook(facts),
+    ...checkApplyRecord(facts, readings),
+    ...checkAdoption(facts, readings),
+    ...checkUnfinishedMaintenance(facts),
+    ...checkVersions(facts, evidence),
+  ];
+}
+
+function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: StatusEvidence): readonly Fault[] {
+  // The cluster's identity is read from its API. While that is down, the outage is the only error to report.
+  if (lock.kind === 'unknown' && members.isApiUp) {
+    const message =
+      `The cluster lock could not be read: ${lock.why}. ` +
+      'Check that "kubectl get leases --namespace=kube-system" works on a server.';
+    return [error('unknown-state', [], message)];
+  }
+  if (readings.lock.state !== 'held') return [];
+  const message =
+    'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
+  return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
+}
+
+function checkOwnPod(facts: Facts, { runsOn = [] }: StatusEvidence): readonly Fault[] {
+  return findOwnPod(facts, runsOn).map((found) => warning('runs-on-node', found.hosts, findingToAdvice(found).text));
+}
+
+/** Reports conditions such as a Node that the inventory does not list, a wrong clock or an expiring certificate. */
+function checkGeneralConditions(facts: Facts): readonly Fault[] {
+  // The second argument selects a group of conditions from the table in core/diagnosis/views/status.ts.
+  return diagnoseCluster(facts, 'always');
+}
+
+/**
+ * Warns if the next run of the operator's playbook would recreate the containers without their guards. The hosts look
+ * healthy until then, so the warning comes from the validation of the inventory.
+ */
+function checkPlaybook({ state }: Facts): readonly Fault[] {
+  const code = 'playbook-drops-guards';
+  const warnings = state.desired.cluster.warnings.filter((each) => each.code === code);
+  return warnings.map((each) => asWarning(errorFromInventory({ ...each, code })));
+}
+
+/** Reports a failure to read the record in which the cluster stores the last applied commit. */
+function checkApplyRecord({ members, state }: Facts, { lastApplied }: ClusterReadings): readonly Fault[] {
+  if (lastApplied.state !== 'unknown') return [];
+  const [server] = members.apiServers;
+  // Without a responding server, the outage is the only error to report.
+  if (server === undefined) return [];
+  // `lastApplied` says only that no server could read the record. The first server's own response has the reason.
+  const record = state.observed.servers.get(server.name)?.record;
+  if (record?.kind !== 'unknown') return [];
+  return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
+}
+
+/** For a cluster with fleet-role enabled, reports either that it is not adopted yet, or that guards are inactive. */
+function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings): readonly Fault[] {
+  if (!enabled || lastApplied.state === 'unknown') return [];
+  const guardWarnings = checkInactiveGuards(facts);
+  const isAdoptionRecorded = lastApplied.state === 'found';
+  // A first apply installs the guards, but records the adoption only once they are active, which may take a rollout.
+  // Until then, the operator needs the advice on that rollout, because another plain apply would change nothing.
+  const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
+  const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
+  if (isAdoptionRecorded || awaitsRollout) return guardWarnings;
+
+  // The adoption installs the guards, so this warning replaces those about them.
+  const advice = findingToAdvice(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY));
+  return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
+}
+
+/** The group `adoption` has a single condition, which is that the guards of some hosts are inactive. */
+function checkInactiveGuards(facts: Facts): readonly Fault[] {
+  return diagnoseCluster(facts, 'adoption');
+}
+
+/** Warns of a `restart` or an `upgrade` that was begun and not finished. */
+function checkUnfinishedMaintenance(facts: Facts): readonly Fault[] {
+  return maintenanceNotes(facts).map((note) => asWarning(errorFromNotice(note)));
+}
+
+function checkVersions(facts: Facts, { versions }: StatusEvidence): readonly Fault[] {
+  const differences = findVersionDifferences(facts, versions);
+  return differences.map((difference) =>
+    warning('version-differs', difference.hosts, findingToAdvice(difference).text),
+  );
+}

@@ -1,0 +1,144 @@
+// Decides which of an apply's role changes count as reviewed, for the input `require-reviewed-plan`. An apply carries out
+// everything since the last applied commit, so each change is traced to its origin, the commit that declared it. The
+// pull request that brought in that commit must have shown the change.
+//
+// For example, the merge of pull request 7 promotes n4, and its apply is refused because n4 is asleep. The merge of pull
+// request 8 changes no role, but its apply promotes n4. That is reviewed, because the plan of 7 showed it. The
+// check of 8 must also have announced that retry, which it has not if it ran before 7 was merged.
+
+import { inferOutcome, type ListEarlierRuns } from '#adapters/github/earlier-runs.js';
+import type { PullRequestReview } from '#adapters/github/reviewed-plan.js';
+import { countInLostHosts } from '#core/fleet/diff/lost-hosts.js';
+import type { Cluster, Host, Role } from '#core/fleet/fleet.js';
+import { UserError } from '#core/messages/errors.js';
+import type { PlanInput } from '#core/plan/inputs/plan-inputs.js';
+import type { Review } from '#core/state/cluster-state.js';
+import type { LastAppliedRecord } from '#core/state/observed/last-applied-record.js';
+import { compareWithHead, findOrigin, type History, type MatchesHead } from './origin.js';
+
+export interface ReviewRequirement {
+  /** `require-reviewed-plan: merges`: a direct push and a manual run need no review. */
+  readonly isOnlyForMerges: boolean;
+  /** Finds the pull request that brought in the first of these commits. The others follow it, up to the head. */
+  readonly findPullRequest: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
+  /** Absent in a manual run, which the operator starts in order to retry. */
+  readonly listEarlierRuns?: ListEarlierRuns | undefined;
+}
+
+interface OriginReview extends PullRequestReview {
+  /** The origin, followed by the later commits. */
+  readonly commits: readonly string[];
+}
+
+interface Search extends History, Pick<ReviewRequirement, 'findPullRequest'> {
+  /** The commits that the hosts may still be at, newest first. */
+  readonly earlier: readonly string[];
+}
+
+/** Reads one thing that a cluster declares about a host. */
+type Declaration = (cluster: Cluster, host: string) => unknown;
+
+const hostIn = (cluster: Cluster, name: string): Host | undefined => cluster.hosts.find((host) => host.name === name);
+const declaredRole = (cluster: Cluster, host: string): Role | 'nobody' => hostIn(cluster, host)?.role ?? 'nobody';
+const declaredAddress: Declaration = (cluster, host) => hostIn(cluster, host)?.connection.host;
+
+export async function findReviewedChanges(
+  input: PlanInput,
+  record: LastAppliedRecord | null,
+  { isOnlyForMerges, findPullRequest, listEarlierRuns }: ReviewRequirement,
+  { fleets, repository }: History,
+): Promise<Review> {
+  const { cluster, hosts } = input.desired;
+  const { commit: head, inventory } = fleets.head;
+  const { removed = [], commits: unfinished = [], deferred = [] } = record?.pending ?? {};
+  const recorded = [...unfinished.toReversed(), input.baseCommit ?? head, ...removed.map(({ commit }) => commit)];
+  const search = { fleets, repository, findPullRequest, earlier: recorded.filter((commit) => commit !== head) };
+  const ofHead = await findPullRequest([head], inventory);
+  const accepted = new Set<string>();
+  const reasons = new Set<string>();
+
+  // If merges follow each other closely, the last job applies them all. That is no retry, so a job that was superseded or
+  // still running at the time of this merge does not count.
+  const hadFailed = async ({ commits, isDirectPush = false }: OriginReview): Promise<boolean> => {
+    const earlier = commits.filter((each) => each !== head);
+    if (listEarlierRuns === undefined || ofHead.mergedAt === undefined || earlier.length === 0) return false;
+    const mergedAt = Date.parse(ofHead.mergedAt);
+    let hasRuns = false;
+    for (const commit of earlier) {
+      const runs = await listEarlierRuns(commit);
+      if (runs === null) return true;
+      const outcome = inferOutcome(runs.filter(({ conclusion, time }) => conclusion !== null && time < mergedAt));
+      if (outcome !== 'none') return outcome !== 'applied';
+      hasRuns ||= inferOutcome(runs) !== 'none';
+    }
+    // The check run of a failed apply may have expired. That of a pull request's plan would have expired before it.
+    return isDirectPush && !hasRuns;
+  };
+
+  const check = async (host: string, change: Role | 'nobody' | 'lost', declarations: readonly Declaration[]) => {
+    const comparisons = declarations.map((read) => compareWithHead(cluster, (each) => read(each, host), fleets));
+    const ofOrigin = await findReviewOfEdit(comparisons, search);
+    // Without an origin, the apply repairs a host whose declaration has not changed. The head is then its only cause.
+    const review = ofOrigin ?? ofHead;
+    const isShown = [review, ofHead].some((each) => each.includes(cluster.name, host, change));
+    // An earlier apply has demoted or added this host, and could not reach it.
+    const wasDeferred = ofOrigin === null && change === 'agent' && deferred.includes(host);
+    const isReviewed = isShown || wasDeferred || (isOnlyForMerges && review.isDirectPush);
+    const isExpected = ofHead.includes(cluster.name, host, change) || ofHead.announces?.(cluster.name, host, change);
+    if (!isReviewed) {
+      if (ofOrigin !== null) reasons.add(ofOrigin.reason);
+    } else if (ofOrigin !== null && !isExpected && (await hadFailed(ofOrigin))) {
+      reasons.add(
+        `${ofHead.reason} The change is from commit ${ofOrigin.commits[0]?.slice(0, 12)}, whose apply has not succeeded.`,
+      );
+    } else accepted.add(`${change} ${host}`);
+  };
+
+  try {
+    for (const { host } of hosts) {
+      // A host that keeps its role and gets another address may be a new machine, which has to join.
+      await check(host.name, declaredRole(cluster, host.name), [declaredRole, declaredAddress]);
+      if (countInLostHosts(cluster, host.name) > 0) await check(host.name, 'lost', [countInLostHosts]);
+    }
+  } catch (error) {
+    // The run may have drained a node by now, which a refusal returns to service and an exception would not.
+    if (!(error instanceof UserError)) throw error;
+    reasons.add(error.message);
+  }
+  return {
+    includes: (_cluster, host, change) => accepted.has(`${change} ${host}`),
+    reason: [...reasons].join(' ') || ofHead.reason,
+    exemptsManualRuns: isOnlyForMerges,
+  };
+}
+
+/** Traces the first of the declarations that an earlier commit does not share with the head. Null if there is none. */
+async function findReviewOfEdit(comparisons: readonly MatchesHead[], search: Search): Promise<OriginReview | null> {
+  for (const matchesHead of comparisons) {
+    for (const since of search.earlier) {
+      if (await matchesHead(since)) continue;
+      const review = await findReviewOfOrigin(search.fleets.head.commit, since, matchesHead, search);
+      if (review !== null) return review;
+    }
+  }
+  return null;
+}
+
+async function findReviewOfOrigin(
+  tip: string,
+  since: string,
+  matchesHead: MatchesHead,
+  search: Search,
+): Promise<OriginReview | null> {
+  const commits = await findOrigin(tip, since, matchesHead, search);
+  const [origin] = commits;
+  if (origin === undefined) return null;
+  // A plan is recorded under the path that the inventory had then.
+  const inventory = (await search.fleets.at(origin)).fleet?.inventory ?? null;
+  const review = { ...(await search.findPullRequest(commits, inventory)), commits };
+  if (!review.isDirectPush) return review;
+  // After `git pull` and a push, the former commits of the fleet branch are behind the second parent of a merge.
+  const [, merged] = await search.repository.parents(origin);
+  if (merged === undefined || !(await matchesHead(merged))) return review;
+  return (await findReviewOfOrigin(merged, since, matchesHead, search)) ?? review;
+}

@@ -1,0 +1,114 @@
+// A drift check makes two comparisons. It compares the hosts with the last applied commit, and any step that this would
+// need is drift. It also compares that commit with the head, and reports an edit that has not been applied yet.
+//
+// For example, an operator has stopped k3s on n2, and a merged promotion of n4 is waiting for its apply. The plan has
+// a step that starts n2, and a note about the edit of n4.
+
+import { isCommitStale } from '#core/diagnosis/cluster/stale-commit.js';
+import { buildDriftNotes, rateDrift, withSituation } from '#core/diagnosis/views/drift.js';
+import { NO_BASE, type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
+import { makePlan } from '#core/plan/make-plan.js';
+import { asPlainApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
+import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
+import type { ClusterPlan } from '#core/plan/plan.js';
+import type { Intent } from '#core/state/cluster-state.js';
+import type { Facts } from '#core/state/facts.js';
+import { type Assessment, type AssessOptions, assess, factsOf } from '../assess/assess.js';
+import { hasUncommittedEdit } from '../assess/base-commit.js';
+import type { Clients } from '../clients.js';
+import { findReplacements } from '../lost-hosts/replacements.js';
+import { readExitLines } from '../observe/exit-lines.js';
+
+type History = Pick<AssessOptions, 'repository' | 'fleets'>;
+
+/**
+ * Plans and rates the drift of one cluster. Without `clients`, no host is contacted, and only the rating is complete:
+ * the advice needs to read logs, to look for replacements, and to plan the apply of the head.
+ */
+export async function checkDrift(first: Assessment, history: History, clients?: Clients): Promise<ClusterPlan> {
+  const facts = factsOf(first);
+  const edit = await readUnappliedEdit(facts, history);
+  const factsAtHead = edit === null ? facts : factsOf({ ...first, input: edit });
+  const clusterAtHead = factsAtHead.state.desired.cluster;
+
+  let assessment = first;
+  if (clients !== undefined) {
+    assessment = { ...first, observed: { ...first.observed, exitLines: await readExitLines(facts, clients) } };
+    if (clusterAtHead.valid) assessment = await findReplacements(assessment, clients, clusterAtHead);
+  }
+  const { intent } = assessment;
+  let plan = planDifferences(assessment);
+  if (!plan.cluster.valid) return { ...plan, drift: rateDrift(facts, plan) };
+
+  const editedHosts = listEditedHosts(edit);
+  plan = { ...plan, notes: [...buildDriftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes] };
+
+  if (clients === undefined) return { ...plan, drift: rateDrift(facts, plan) };
+
+  const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
+  const { state } = apply === null ? factsAtHead : factsOf(apply);
+  const situation = apply && planNextApply(apply.input, asPlainApply(state)).situation;
+  if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };
+  return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state) };
+}
+
+/** The hosts are compared with the applied commit, so it normally does not matter that the head is stale. */
+function planDifferences({ input, intent, observed }: Assessment): ClusterPlan {
+  const plan = makePlan(input, { ...intent, allowRollback: true }, observed);
+  // If the applied commit cannot be read, the hosts are compared with the head. If that is stale, a difference may be
+  // the applied commit's change and not drift, so the plan refuses the stale commit instead.
+  const comparesWithStaleHead = input.notes.some(({ code }) => code === 'base-unreadable') && isCommitStale(intent);
+  const hasDifferences = plan.steps.length + plan.refusals.length > 0;
+  if (comparesWithStaleHead && hasDifferences) return makePlan(input, { ...intent, allowRollback: false }, observed);
+  return plan;
+}
+
+/** New SSH settings ask for nothing on the hosts, so they do not count as an edit. */
+function listEditedHosts(edit: PlanInput | null): readonly string[] {
+  const changes = edit?.changes.filter(({ kind }) => kind !== 'connection') ?? [];
+  return [...new Set(changes.map(({ host }) => host))];
+}
+
+/** Whether an apply of the head is outstanding or would be refused. The advice then depends on what it would do. */
+function dependsOnNextApply({ members }: Facts, intent: Intent, editedHosts: readonly string[]): boolean {
+  if (!isCommitStale(intent)) return editedHosts.length > 0 || members.hasUnfinishedApply;
+  // If a newer merge has been applied since this workflow began, the next apply starts from that, and is not refused.
+  const isOvertaken = intent.relation === 'behind' && intent.appliedCommit?.place.kind === 'no-checkout';
+  return !isOvertaken;
+}
+
+/**
+ * The edit from the last applied commit to the head. Null unless the head follows that commit, and both are readable.
+ */
+async function readUnappliedEdit(
+  { members, state }: Facts,
+  { repository, fleets }: History,
+): Promise<PlanInput | null> {
+  const { head } = state.intent;
+  const commit = members.record?.pending?.latest ?? members.record?.commit ?? head;
+  if (commit === head || (await repository.isAncestor(commit, head)) !== 'yes') return null;
+  const applied = await fleets.at(commit);
+  // `fleets.head` may have uncommitted edits, so the head is read from its commit.
+  const { fleet: committed } = await fleets.at(head);
+  if (applied.fleet === null || committed === null) return null;
+  const { name } = state.desired.cluster;
+  return planInputs(committed, applied).find(({ desired }) => desired.cluster.name === name) ?? null;
+}
+
+/** Assesses the cluster as an apply of the head would, without observing a host twice. */
+async function assessNextApply(drift: Assessment, history: History, clients: Clients): Promise<Assessment | null> {
+  // An apply reads only commits, so any uncommitted edit is left out.
+  let { fleets } = history;
+  const { fleet: committed } = await fleets.at(drift.intent.head);
+  if (committed !== null && (await hasUncommittedEdit(drift.input, fleets)))
+    fleets = { ...fleets, head: committed, headSince: async () => committed };
+
+  const { name } = drift.input.desired.cluster;
+  const declared = planInputs(fleets.head, NO_BASE).find(({ desired }) => desired.cluster.name === name);
+  if (!declared?.desired.cluster.valid) return null;
+
+  const intent = { ...drift.intent, mode: 'apply' } as const;
+  const options = { ...clients, repository: history.repository, fleets, intent, usesLastAppliedBase: true };
+  const apply = await findReplacements(await assess(declared, options, drift.observed.hosts), clients);
+  return apply.input.desired.cluster.valid ? apply : null;
+}

@@ -1,0 +1,219 @@
+// Executes one step, for any command. A step runs in one of three places: on the runner, which is the machine that runs
+// fleet-role, on a host over SSH, or through the cluster's API.
+
+import type { ClusterStep } from '#adapters/kubernetes/options.js';
+import { explainTimeout } from '#core/diagnosis/views/waits.js';
+import type { Host } from '#core/fleet/fleet.js';
+import { manualLink } from '#core/messages/manual.js';
+import { formatIgnoreOption } from '#core/messages/option-names.js';
+import { COMMANDS } from '#core/operations/command-properties.js';
+import type { Note } from '#core/operations/refusal.js';
+import type { HostAction, Step } from '#core/operations/step.js';
+import { isHostStep, isRunnerStep, restartSeconds, restartsService } from '#core/operations/step-properties.js';
+import { failed, OK, type StepResult } from '#core/operations/step-result.js';
+import { apiServersFor, hostsToDiagnoseAfterTimeout, watchedServers } from '#core/plan/etcd/watched-servers.js';
+import { describeUndo, isAboutToRewind } from '#core/plan/recovery/rewind.js';
+import { Facts } from '#core/state/facts.js';
+import type { HostFacts } from '#core/state/host-facts.js';
+import { recoveryFilesOf } from '#core/state/observed/host.js';
+import { listObjects } from '#core/state/pods/workloads.js';
+import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { canGoBackFromNow, recordedWayBack } from '#core/state/upgrade/way-back.js';
+import { RETIRED_STORAGE } from '#core/state/volumes.js';
+import { verifyBeforeJoining } from '../join-urls/certificate-names.js';
+import { reachBeforeWriting } from '../join-urls/reachability.js';
+import { observe } from '../observe/observe-cluster.js';
+import { withCheckpoints } from '../restart/checkpoints.js';
+import { executeRunnerStep } from '../restart/runner-steps.js';
+import type { StepContext } from './step-context.js';
+
+/** The caller verifies the lock and authorizes the step beforehand. */
+export async function executeStep(step: Step, context: StepContext): Promise<StepResult> {
+  const host = context.facts.host(step.host);
+  if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
+  const recorded = await recordBaselineIfNotDrained(step, host, context);
+  if (!recorded.ok) return recorded;
+
+  if (step.action === 'record-maintenance') discardStaleObservations(step.record.pending, context);
+
+  // A build must not use up the time of the restart, so it precedes the checkpoint.
+  const stagingError = await stageReplacement(step, host, context);
+
+  return withCheckpoints(step, host, context, async (withDeadline) => {
+    const { clock, debug } = context.clients;
+    const startedAt = clock();
+    const result = await dispatch(withDeadline, host, context);
+    debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
+    return result.ok ? result : { ...result, reason: stagingError ?? result.reason };
+  });
+}
+
+/**
+ * Stages the release that replaces a failed one, and returns the error if there is one. The restart is tried even then,
+ * because the host may have the release already.
+ */
+async function stageReplacement(step: Step, { host }: HostFacts, { clients }: StepContext): Promise<string | null> {
+  if (step.action !== 'restart-service' || !step.replacesFailed) return null;
+  const progress = (text: string): void => clients.onWait?.(text);
+  const start = await clients.hosts.inspectStart(
+    host,
+    { step, versions: [step.version ?? ''], builds: true, progress },
+    null,
+  );
+  const why = start.kind === 'known' ? (start.value.image?.error ?? start.value.binary?.obstacle?.why) : start.why;
+  return why ? `k3s ${step.version} could not be put on ${step.host}: ${why}.` : null;
+}
+
+/**
+ * Has the next host of a `restart` or `upgrade` observed again, by discarding its observation: the machine may have
+ * become unreachable meanwhile. After the last host, this discards all, because the final checks cover every host.
+ */
+function discardStaleObservations(pendingHosts: readonly string[], { facts, observations }: StepContext): void {
+  const isRestartOrUpgrade = facts.state.intent.maintenance !== undefined;
+  if (!isRestartOrUpgrade || currentMaintenance(facts) === null) return;
+  const [nextHost] = pendingHosts;
+  if (nextHost === undefined) observations.clear();
+  else observations.delete(nextHost);
+}
+
+/** After a restart, the node's workloads are compared with a baseline. Unless a drain has recorded one, this does. */
+async function recordBaselineIfNotDrained(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { nodeName } = host.host;
+  if (!restartsService(step) || host.did('drain') || !host.isInService || nodeName === null) return OK;
+  return context.clients.cluster.recordBaseline(apiServersFor(context.facts, host.name), nodeName);
+}
+
+function dispatch(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
+  if (isRunnerStep(step)) return executeRunnerStep(step, host, context);
+  if (isHostStep(step)) return executeOnHost(step, host, context);
+  if (step.action === 'snapshot') return saveSnapshot(host.host, context);
+  return executeThroughApi(step, host, context);
+}
+
+async function executeOnHost(step: Step & HostAction, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations, holdsLock } = context;
+  // In an outage there is no lock, and only a recovery's marker shows that another run has begun. So the host is asked.
+  const reusable = holdsLock ? observations.get(step.host) : undefined;
+  const current = reusable ?? (await clients.hosts.observe(host.host));
+  if (current.kind !== 'reached') return failed(current.message);
+  if (current.services.kind === 'known' && recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run)
+    return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
+  if (current.services.kind === 'unknown' && !holdsLock) return failed(current.services.why);
+
+  const reached = await reachBeforeWriting(facts, step, clients);
+  if (!reached.ok) return reached;
+  const verified = await verifyBeforeJoining(facts, step, clients);
+  if (!verified.ok) return verified;
+
+  // `like` names the host whose configuration the step takes as its template.
+  const template = 'like' in step ? facts.host(step.like ?? '')?.host : null;
+  if (context.hasSlept()) return failed('This machine slept before the step began. Run this again.');
+  observations.delete(step.host);
+  const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template ?? null);
+  if (result.backup !== undefined) noteBackup(step.host, result.backup, context);
+  // A restart outlives its connection, and neither a rollback nor a later run may overlap it.
+  if (step.action === 'restart-service' && !result.ok && result.wasDisconnected && !context.hasSlept())
+    await clients.sleep(step.deadline ? Math.max(0, step.deadline - clients.clock()) : restartSeconds(step) * 1000);
+  if (!result.ok) return result;
+
+  if (step.action === 'purge-keys') return verifyKeysAreDeleted(host.host, context);
+  if (step.action === 'carry-volumes' && !result.wasIdle) context.notes.push(describeCopiedVolumes(step));
+  return result;
+}
+
+/** A later attempt at an upgrade must displace neither the release of the way back nor its backup. */
+function sparingWayBack(facts: Facts, step: Step & HostAction): Step & HostAction {
+  if (step.action !== 'restart-service' || !(step.version || step.backsUp)) return step;
+  return { ...step, keepsRelease: recordedWayBack(facts).release, keepsBackups: !canGoBackFromNow(facts) };
+}
+
+/** The record of a restart names its own backup, but that of an upgrade only one that the way back can read. */
+function offerToRecord(backup: string, { facts, clients, backups }: StepContext): void {
+  const { maintenance } = facts.state.intent;
+  const isRestart = maintenance !== undefined && !COMMANDS[maintenance.mode].upgrades;
+  if (isRestart || canGoBackFromNow(facts)) backups.push({ backup, savedAt: clients.clock() });
+}
+
+function noteBackup(host: string, path: string, context: StepContext): void {
+  offerToRecord(`${host}:${path}`, context);
+  const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
+  context.notes.push({ code: 'snapshot-saved', message, hosts: [host], isBackground: true });
+}
+
+async function verifyKeysAreDeleted(host: Host, { clients }: StepContext): Promise<StepResult> {
+  const keys = await clients.hosts.listKeys(host);
+  if (keys.kind === 'unknown') return failed(`The result could not be checked: ${keys.why}.`);
+  const { paths } = keys.value;
+  return paths.length === 0 ? OK : failed(`These remain: ${paths.join(', ')}.`);
+}
+
+function describeCopiedVolumes({ host, role }: Step & { readonly action: 'carry-volumes' }): Note {
+  const former = role === 'server' ? 'agent' : 'server';
+  const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${RETIRED_STORAGE} in the ${former}'s data directory until you delete them: see ${manualLink('docs/reference/hosts.md#volumes')}.`;
+  return { code: 'leftover-volumes', message, hosts: [host] };
+}
+
+async function executeThroughApi(step: ClusterStep, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations } = context;
+  // The wait runs kubectl on the new server itself. The client learns how to do that only by observing its service.
+  const isServerObserved = observations.has(step.host) && host.isUp('server');
+  if (step.action === 'await-ready' && step.role === 'server' && !isServerObserved)
+    await clients.hosts.observe(host.host);
+
+  const through = apiServersFor(facts, step.host);
+  const watched = watchedServers(facts, step).map((server) => server.host);
+  const result = await clients.cluster.executeStep(through, step, host.host.nodeName, watched);
+  if (result.ok && result.keptPods !== undefined) {
+    const message = `These pods stayed on ${step.host}, and were not restarted: ${listObjects(result.keptPods)}.`;
+    context.notes.push({ code: 'pods-stayed', message, hosts: [step.host] });
+  }
+  if (result.ok || !result.hasTimedOut) return result;
+
+  if (step.action === 'await-workloads') return reportUnreadyWorkloads(step, result.reason, context);
+  const cause = await findCauseOfTimeout(step, context);
+  return failed(`${result.reason} ${cause}`);
+}
+
+/** The step says whether workloads that are not ready in time fail the run, or only get a note. */
+function reportUnreadyWorkloads(
+  step: Step & { readonly action: 'await-workloads' },
+  reason: string,
+  { notes }: StepContext,
+): StepResult {
+  const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
+  if (step.ifUnready === 'fails') {
+    const override = `To continue regardless, add ${formatIgnoreOption('workloads')}.`;
+    return { ok: false, reason: `${message} ${override}`, hasTimedOut: true };
+  }
+  notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
+  return OK;
+}
+
+/** The API shows only that a node is missing. So the hosts that the step waited for are observed again to learn why. */
+async function findCauseOfTimeout(step: Step, { facts, clients }: StepContext): Promise<string> {
+  const { desired, intent, observed } = facts.state;
+  const names = hostsToDiagnoseAfterTimeout(facts, step);
+  // The step's own host may have lost its member in this batch. Only its tombstone then keeps its API from being asked.
+  const otherHosts = new Map([...observed.hosts].filter(([name]) => name !== step.host && !names.includes(name)));
+  const now = new Facts({ desired, intent, observed: await observe(desired, clients, observed, otherHosts) });
+  return explainTimeout(now, facts, names);
+}
+
+async function saveSnapshot(server: Host, context: StepContext): Promise<StepResult> {
+  const { facts, clients, notes } = context;
+  // The oldest snapshot may be the one that a recovery is about to restore, or the only one that the way back can use.
+  const keepsAll = facts.state.intent.recovery !== undefined || !canGoBackFromNow(facts);
+  const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name, keepsAll);
+  if (result.kind === 'failed') return failed(result.reason);
+  const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
+  const subject = facts.members.recoveries.isRestoreUnfinished
+    ? 'A snapshot of the restored state'
+    : 'An etcd snapshot';
+  const message = isAboutToRewind(facts)
+    ? describeUndo(facts, server.name, result.location)
+    : `${subject} was saved on ${server.name}: ${result.location}.${pruning}`;
+  offerToRecord(`${server.name}:${result.location}`, context);
+  const isBackground = !isAboutToRewind(facts) && result.pruneError === null;
+  notes.push({ code: 'snapshot-saved', message, hosts: [server.name], isBackground });
+  return OK;
+}

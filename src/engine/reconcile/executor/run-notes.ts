@@ -1,0 +1,84 @@
+// The notes that the executor adds to the report when a run ends.
+
+import { findLikeliestLine } from '#adapters/hosts/probes/logs.js';
+import type { Note } from '#core/operations/refusal.js';
+import { expectsRunningService } from '#core/operations/step-properties.js';
+import { memberCountNotes, nodeStateNote } from '#core/plan/notes/after-failure.js';
+import { failedMigrationNotes } from '#core/plan/notes/sqlite-migration.js';
+import { demotionNotes } from '#core/plan/notes/state-notes.js';
+import { failedBeforeStart } from '#core/plan/restart/maintenance/roll-back.js';
+import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
+import { findStoppedHosts } from '#core/plan/role-change/rollback.js';
+import { quoteLogLine } from '#core/text/code-spans.js';
+import { checkForUnschedulablePods } from '../unschedulable-pods.js';
+import type { ClusterRun } from './cluster-run.js';
+
+/** Quotes the log of each k3s service that failed to start or to join. */
+export async function noteFailureLogs({ view, steps, outcome, notes, options }: ClusterRun): Promise<void> {
+  const facts = view.facts();
+  const failedStarts = steps.started.filter((step) => step.state === 'failed' && expectsRunningService(step));
+  // k3s may exit after its start has succeeded. The failure is then a later step's, or the loss of the lock.
+  const lastStart = steps.started.findLast(expectsRunningService);
+  const hasExited = facts.host(lastStart?.host ?? '')?.keepsExiting;
+  if (failedStarts.length === 0 && outcome.failures.length > 0 && lastStart && hasExited) failedStarts.push(lastStart);
+  for (const step of failedStarts) {
+    const host = facts.host(step.host);
+    const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
+    const service = host?.service(role)?.name;
+    if (host === undefined || !service || failedBeforeStart(view.start.facts, facts, step)) continue;
+    // If the operator's command fails while its node is in service, the cause is in the command's own output.
+    if (step.action === 'run-command' && host.isInService) continue;
+    const lines = await options.hosts.log(host.host, service);
+    const likeliest = findLikeliestLine(lines);
+    for (const line of lines) {
+      const logged = `on ${host.name} ${quoteLogLine(line)}`;
+      const brief = line === likeliest ? `k3s ${logged}` : null;
+      notes.push({ code: 'k3s-log', message: `${service} ${logged}`, hosts: [host.name], brief });
+    }
+  }
+}
+
+/** After a run that did not finish, says in which state it leaves each node that it has touched. */
+export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun): void {
+  const hasStarted = steps.started.length > 0;
+  if (!hasStarted && outcome.failures.length === 0) return;
+
+  // The run never got the lock. The run that holds it has gone on since the observation, so its progress is unknown.
+  if (!hasStarted && !lock.isHeld) {
+    steps.replaceRemainingNotes(steps.remaining.notes.filter((note) => !isMaintenanceProgress(note)));
+    return;
+  }
+
+  const facts = view.factsAfterSteps();
+  const isCancelled = outcome.ending === 'cancelled';
+  const stopped = findStoppedHosts(steps.started, isCancelled);
+  const touched = facts.hosts.filter((host) => {
+    if (outcome.failedHosts.includes(host.name)) return true;
+    const hasLeftCluster = host.desiredRole === 'nobody' && host.node === null;
+    const isChanged = host.isCordonedByUs || host.did('drain') || (host.hasFenceFile && host.did('write-role'));
+    return !hasLeftCluster && (isChanged || stopped.has(host.name));
+  });
+  // Any other run has observed the hosts since their last step.
+  const nodeStates = touched.map((host) => nodeStateNote(facts, host, isCancelled && stopped.has(host.name)));
+  notes.unshift(...nodeStates, ...memberCountNotes(facts));
+
+  notes.push(...failedMigrationNotes(facts, steps.started));
+
+  // The remaining plan predates those steps too, and may say that a node is still cordoned.
+  const [progress] = steps.remaining.notes.filter(isMaintenanceProgress);
+  const kept = steps.remaining.notes.filter((note) => note === progress || !isMaintenanceProgress(note));
+  steps.replaceRemainingNotes(kept.flatMap((note) => (note === progress ? maintenanceNotes(facts) : note)));
+}
+
+/** Such a note says how far an unfinished restart or upgrade has come. */
+function isMaintenanceProgress({ code }: Note): boolean {
+  return code === 'maintenance-pending';
+}
+
+/**
+ * After a run that finished, names what is left to the operator: the keys on demoted hosts, and pods without a node.
+ */
+export async function noteRemainingWork({ view, steps, preflight, notes, options }: ClusterRun): Promise<void> {
+  notes.push(...demotionNotes(view.start.facts, steps.started));
+  notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
+}

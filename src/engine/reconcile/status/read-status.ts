@@ -1,0 +1,117 @@
+// Gathers what `status` needs beyond an ordinary observation, and has `evaluateStatus` judge it. Nothing is written,
+// and nothing waits for the lock.
+
+import { asPlainApply } from '#core/plan/next-apply/plan-next-apply.js';
+import { canProbe } from '#core/preflight/scope.js';
+import { Facts } from '#core/state/facts.js';
+import { valueOr } from '#core/state/observed/known.js';
+import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
+import type { Workloads } from '#core/state/pods/workloads.js';
+import { evaluateStatus } from '#core/status/evaluate.js';
+import { chooseReplacements } from '#core/status/lost-hosts/replacements.js';
+import { isOnlyAgent } from '#core/status/purge-keys/leftover-keys.js';
+import type { ClusterStatus } from '#core/status/status-json.js';
+import type { Assessment } from '../assess/assess.js';
+import { type Clients, hostLimit } from '../clients.js';
+import { readExitLines } from '../observe/exit-lines.js';
+import { assessWithDatastores } from '../observe/leaderless.js';
+import { type CandidateChecks, startCandidateChecks } from './candidates.js';
+import { inspectDatabases } from './inspect-databases.js';
+import { withSharedQueries } from './shared-queries.js';
+
+export interface Health {
+  readonly facts: Facts;
+  readonly evidence: StatusEvidence;
+  readonly status: ClusterStatus;
+}
+
+/** Observes one cluster through `assess`, and evaluates its health and each agent's readiness for a promotion. */
+export async function readStatus(
+  assess: (clients: Clients) => Promise<Assessment>,
+  clients: Clients,
+): Promise<ClusterStatus> {
+  const { status } = await readHealth(assess, clients, { checksCandidates: true });
+  return status;
+}
+
+/** The status and its evidence. With `checksCandidates`, the agents are also checked as candidates for promotion. */
+export async function readHealth(
+  assess: (clients: Clients) => Promise<Assessment>,
+  clients: Clients,
+  { checksCandidates = false } = {},
+): Promise<Health> {
+  // 1. Observe the hosts, the API and each server's etcd member.
+  const { assessment, datastores: probed } = await assessWithDatastores(assess, clients);
+  const { input, intent, observed } = assessment;
+  const facts = new Facts(asPlainApply({ desired: input.desired, intent, observed }));
+
+  // 2. Read the other evidence in parallel.
+  const shared = withSharedQueries(clients, facts);
+  const checks = checksCandidates ? startCandidateChecks(facts, shared) : null;
+  const [{ lock, now }, versions, keys, volumes, candidates, workloads, exitLines] = await Promise.all([
+    readLock(facts, clients),
+    readVersionsWithoutNode(facts, clients),
+    readLeftoverKeys(facts, clients),
+    readLeftoverVolumes(facts, clients, checks),
+    checks?.candidates,
+    readWorkloads(facts, shared),
+    readExitLines(facts, clients),
+  ]);
+  const databases = await inspectDatabases(facts, probed, clients);
+  const evidence = { ...databases, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
+
+  // 3. Evaluate. The advice for a dead server names the agent that could replace it.
+  const replacements = candidates && chooseReplacements(facts, candidates);
+  const state = asPlainApply({ desired: input.desired, intent, observed: { ...observed, replacements, exitLines } });
+  return { facts, evidence, status: evaluateStatus(input, state, evidence, candidates ?? []) };
+}
+
+/** The Lease's expiry is judged at the time of reading, however long the other probes take. */
+async function readLock({ members }: Facts, clients: Clients): Promise<Pick<StatusEvidence, 'lock' | 'now'>> {
+  const lock = await clients.cluster.lockState(members.apiServers);
+  return { lock, now: clients.clock() };
+}
+
+/** A Node reports its k3s version, so only the hosts without one are asked. */
+async function readVersionsWithoutNode({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['versions']> {
+  const withoutNode = hosts.filter((host) => host.node === null && canProbe(host));
+  const entries = await hostLimit(clients).map(withoutNode, async ({ host }) => {
+    const probe = await clients.hosts.probe(host, { endpoints: [], etcd: false, clock: clients.clock });
+    const version = probe.kind === 'known' ? valueOr(probe.value.version, null) : null;
+    return [host.name, version] as const;
+  });
+  return new Map(entries);
+}
+
+/** Lists the files of a former server on each agent. */
+async function readLeftoverKeys({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['keys']> {
+  const entries = await hostLimit(clients).map(
+    hosts.filter(isOnlyAgent),
+    async ({ host }) => [host.name, await clients.hosts.listKeys(host)] as const,
+  );
+  return new Map(entries);
+}
+
+/** Lists the local-path volumes that each host has in the storage of the role that it does not run. */
+async function readLeftoverVolumes(
+  { hosts }: Facts,
+  clients: Clients,
+  checks: CandidateChecks | null,
+): Promise<StatusEvidence['volumes']> {
+  // The checks of a candidate list these volumes too, so they answer for the hosts that they have covered.
+  const source = checks ?? clients.hosts;
+  const entries = await hostLimit(clients).map(hosts, async ({ host, current, hasFenceFile }) => {
+    const storage = current?.storage;
+    if (!storage?.isSeparate || storage.holder === null) return [];
+    // A fenced host is left out, because the apply that finishes its change also copies its volumes.
+    if (hasFenceFile) return [];
+    return [[host.name, await source.listLeftoverVolumes(host, storage.holder)] as const];
+  });
+  return new Map(entries.flat());
+}
+
+/** Null while the API is down. */
+function readWorkloads({ members }: Facts, { cluster }: Clients): Promise<Workloads> | null {
+  if (!members.isApiUp || members.apiServers.length === 0) return null;
+  return cluster.observeWorkloads(members.apiServers);
+}

@@ -2,12 +2,12 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { forgedIn, HOSTILE, hiddenIn } from './core/report/hostile.js';
 import type { ActionResult } from './helpers/action.js';
 import { tryCommand } from './helpers/command.js';
 import { pullRequestEvent, pushEvent, scheduleEvent } from './helpers/events.js';
 import { temporaryFolder } from './helpers/temporary.js';
 import { expectAgreement, inventory, KNOWN_HOSTS, planOf, UnreachableFleet } from './helpers/unreachable-fleet.js';
-import { forgedIn, HOSTILE, hiddenIn } from './report/hostile.js';
 
 // Runs dist/ as a runner would, against a stand-in for the GitHub API. Every host refuses connections.
 // These tests cover the wiring. Unit tests cover the details.

@@ -23,13 +23,18 @@ test('each file is either in the quick suite or a long scenario, and one command
 });
 
 test('a path selects its long scenarios too', async () => {
-  expect(await filesOf('test', 'test/commands/')).toEqual(ALL.filter((path) => path.startsWith('test/commands/')));
+  expect(await filesOf('test', 'test/engine/commands/')).toEqual(
+    ALL.filter((path) => path.startsWith('test/engine/commands/')),
+  );
 });
 
 test('the quick suite has tests in the folder of every module, and all tests of earlier releases', () => {
-  const foldersOf = (paths) => new Set(paths.flatMap((path) => /^test\/([^/]+)\//.exec(path)?.[1] ?? []));
+  const foldersOf = (paths) =>
+    new Set(
+      paths.flatMap((path) => /^test\/((?:(?:core|adapters|engine|workstation)\/)?[^/]+)\//.exec(path)?.[1] ?? []),
+    );
   expect([...foldersOf(ALL).difference(foldersOf(quick))]).toEqual(['model']);
-  expect(quick).toEqual(expect.arrayContaining(ALL.filter((path) => /^test\/(contract|upgrade)\//.test(path))));
+  expect(quick).toEqual(expect.arrayContaining(ALL.filter((path) => path.startsWith('test/compatibility/'))));
 });
 
 test('the quick suite has every test of a guarantee that needs no Docker', () => {

@@ -2,7 +2,7 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCommandLine } from '#cli/arguments.js';
 import { givenOptions } from '#cli/given-options.js';
-import { adopted, INVENTORY, MOVE } from '../commands/five-hosts.js';
+import { adopted, INVENTORY, MOVE } from '../engine/commands/five-hosts.js';
 import { commandBlocks, pastedWords } from '../helpers/paste.js';
 import { powerOff } from '../model/events.js';
 

@@ -7,8 +7,8 @@ import type { Job } from '../docs/on-github.js';
 import { Operator } from '../docs/samples/operator.js';
 import { type ActionEvent, pushEvent } from '../helpers/events.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
-import { inputsOf } from '../init/workflow/workflow-inputs.js';
 import { crashLoop, loseDatastore } from '../model/events.js';
+import { inputsOf } from '../workstation/init/workflow/workflow-inputs.js';
 import { announce, say, showCheckRun, showHosts } from './screen.js';
 
 const [WORKFLOW] = readmeWorkflows();

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TOOLS } from '#core/fleet/tools/tools.js';
-import { RELEASES } from '../contract/releases.js';
+import { RELEASES } from '../compatibility/contract/releases.js';
 import { anchorsOf, read, root } from './markdown.js';
 
 // A printed link has the ref of its own version, so pages may be renamed. A script may build the link to a message code

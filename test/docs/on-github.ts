@@ -16,8 +16,8 @@ import {
 import { type CheckRun, GitHubServer } from '../helpers/github-server.js';
 import { type MergeMethod, mergeCommands, testMergeCommand } from '../helpers/merges.js';
 import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
-import { type Form, inputsOf } from '../init/workflow/workflow-inputs.js';
 import { type Hooks, Simulation } from '../model/clients.js';
+import { type Form, inputsOf } from '../workstation/init/workflow/workflow-inputs.js';
 import { read } from './markdown.js';
 import type { Session } from './session.js';
 

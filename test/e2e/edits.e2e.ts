@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EDITS } from '../fleet/cases/edits.js';
+import { EDITS } from '../core/fleet/cases/edits.js';
 import { runAction } from '../helpers/action.js';
 import { expectPlan, withEdit } from '../helpers/edits.js';
 import { mergeGroupEvent, pullRequestEvent } from '../helpers/events.js';

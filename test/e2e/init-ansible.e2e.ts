@@ -3,12 +3,12 @@ import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { OWN_ADDRESS } from '#core/fleet/tools/collection-settings.js';
-import { exportIn } from '../export/run.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
-import { initVariables, LAYOUTS, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../init/layouts.js';
+import { exportIn } from '../workstation/export/run.js';
+import { initVariables, LAYOUTS, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../workstation/init/layouts.js';
 
 // Ansible itself reads every example, fleet case and awkward layout before and after init's edit.
 
@@ -25,7 +25,7 @@ const CASES: readonly { name: string; files: Files; inventory: string }[] = [
         inventory: 'inventory.yml',
       };
     }),
-  ...read(ROOT, 'test/fleet/cases/fleets.jsonl')
+  ...read(ROOT, 'test/core/fleet/cases/fleets.jsonl')
     .trim()
     .split('\n')
     .map((line) => {
@@ -48,7 +48,7 @@ beforeAll(async () => {
   const runs = CASES.flatMap(({ name, inventory }) =>
     ['before', 'after'].map((side) => JSON.stringify([join(root, name, side), inventory])),
   );
-  await command('/usr/bin/python3', [join(ROOT, 'test/init/list_inventories.py')], {
+  await command('/usr/bin/python3', [join(ROOT, 'test/workstation/init/list_inventories.py')], {
     input: runs.join('\n'),
     env: { HOME: root, LC_ALL: 'C.UTF-8', ANSIBLE_VAULT_PASSWORD_FILE: join(root, 'password') },
     timeout: 600_000,

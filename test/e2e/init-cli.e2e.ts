@@ -6,7 +6,7 @@ import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { createAgeKey } from '../helpers/sops.js';
 import { ROOT, unwrapped, Workstation } from '../helpers/workstation.js';
-import { COLLECTION, INI } from '../init/layouts.js';
+import { COLLECTION, INI } from '../workstation/init/layouts.js';
 
 // The init command without a cluster. init.e2e.ts adopts one.
 

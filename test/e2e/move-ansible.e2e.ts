@@ -6,8 +6,8 @@ import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
-import { projectOf, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../init/layouts.js';
-import { draftOf, inventoryOf, LAYOUTS, versionOf } from '../move/layouts.js';
+import { projectOf, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../workstation/init/layouts.js';
+import { draftOf, inventoryOf, LAYOUTS, versionOf } from '../workstation/move/layouts.js';
 
 // Ansible itself reads the result of moving each server of each fleet case to each agent, and that of each awkward layout.
 
@@ -17,7 +17,7 @@ interface Case {
   readonly expected: { readonly inventory: string; readonly servers: string[]; readonly agents: string[] };
 }
 
-const CASES = readFileSync(join(ROOT, 'test/fleet/cases/fleets.jsonl'), 'utf8')
+const CASES = readFileSync(join(ROOT, 'test/core/fleet/cases/fleets.jsonl'), 'utf8')
   .trim()
   .split('\n')
   .map((line): Case => JSON.parse(line));
@@ -57,7 +57,7 @@ beforeAll(async () => {
   for (const [name, , files] of LAYOUTS)
     for (const version of ['before', 'after'] as const)
       add(name, version, versionOf(files, version), inventoryOf(files));
-  await command('/usr/bin/python3', [join(ROOT, 'test/init/list_inventories.py')], {
+  await command('/usr/bin/python3', [join(ROOT, 'test/workstation/init/list_inventories.py')], {
     input: runs.join('\n'),
     env: {
       HOME: root,

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
+import { readableSecret } from '../compatibility/stored-formats/releases.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
 import { k3sSource } from '../test-fleet/programs.js';
-import { readableSecret } from '../upgrade/releases.js';
 import { instances, joinUrls, readableTokens, restartedSince, runInNode, untilScriptsEnd } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { describeRun, expectResult, SERVER_START, stages, stepsOf } from './scenario.js';

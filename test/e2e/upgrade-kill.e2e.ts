@@ -6,13 +6,13 @@ import type { Connection } from '#adapters/hosts/ssh/connection.js';
 import { systemd } from '#adapters/hosts/systemd/runtime.js';
 import type { Host } from '#core/fleet/fleet.js';
 import type { ReachedHost } from '#core/state/observed/host.js';
+import { killBeforeChange } from '../compatibility/stored-formats/kill.js';
+import { type Format, ROLE_DIRECTORY, systemdFiles } from '../compatibility/stored-formats/releases.js';
 import { sketchFleet } from '../helpers/inventory.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';
 import { installed } from '../test-fleet/tools/install-script.js';
 import { file, type Role } from '../test-fleet/tools/tool.js';
-import { killBeforeChange } from '../upgrade/kill.js';
-import { type Format, ROLE_DIRECTORY, systemdFiles } from '../upgrade/releases.js';
 
 const JOIN_URL = 'https://node2.invalid:6443';
 /** The URL that the units were installed with. Format 1 overrode it without editing their files. */

@@ -1,10 +1,10 @@
 // Starts from what each release leaves behind. The current bundle upgrades it, moves a server and turns the controller off.
 import { expect, inject, test } from 'vitest';
 import { asset } from '#assets.js';
+import { adopt, type Runtime } from '../compatibility/stored-formats/adopt.js';
+import { type Format, PROJECT, ROLE_DIRECTORY } from '../compatibility/stored-formats/releases.js';
 import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
-import { adopt, type Runtime } from '../upgrade/adopt.js';
-import { type Format, PROJECT, ROLE_DIRECTORY } from '../upgrade/releases.js';
 import { ManagedFleet } from './managed-fleet.js';
 
 /** The default suite runs the first two, which cover each format and each runtime. */

@@ -1,7 +1,7 @@
 // Follows the advice of a report as a reader on GitHub would, from its text alone.
 
 import { isMap, parse, parseDocument, visit, type YAMLMap } from 'yaml';
-import type { Form } from '../init/workflow/workflow-inputs.js';
+import type { Form } from '../workstation/init/workflow/workflow-inputs.js';
 import { withoutFormLinks } from './check-text.js';
 
 /** The fields of the first manual run that the text advises. */

@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { Vault } from 'ansible-vault';
 import { onTestFinished } from 'vitest';
-import { flat } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
+import { flat } from '../engine/commands/five-hosts.js';
 import { fleetOf } from '../model/run.js';
 
 export const encrypt = (text: string) => new Vault({ password: 'made-up' }).encryptSync(text, '');

@@ -12,7 +12,10 @@ const validate = new Ajv2020().compile(schema);
 // A later release may add values, such as problem codes, but must keep every field and its type.
 const RELEASES = ['8edb098', '31807f8', '550d7f7', '2756eb0', '9288169', '8e35238', '056beeb', '14314c3'];
 const released = RELEASES.map((release) => {
-  const text = readFileSync(new URL(`../contract/status-${release}.schema.json`, import.meta.url), 'utf8');
+  const text = readFileSync(
+    new URL(`../compatibility/contract/status-${release}.schema.json`, import.meta.url),
+    'utf8',
+  );
   return new Ajv2020().compile(JSON.parse(text, (key, value) => (key === 'code' ? { type: 'string' } : value)));
 });
 

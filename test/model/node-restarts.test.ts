@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { failed } from '#core/operations/step-result.js';
 import { known } from '#core/state/observed/known.js';
-import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
-import { putDnsPod } from '../cluster/objects.js';
+import { FakeCluster, N1 } from '../adapters/kubernetes/fake-cluster.js';
+import { putDnsPod } from '../adapters/kubernetes/objects.js';
 import { reconnect, stop } from './events.js';
 import { machineOf, reboot, type State, withMachine, withNode } from './fleet.js';
 import { type Command, MaintainedFleet, NEW, OLD, playbook } from './maintenance.js';

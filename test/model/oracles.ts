@@ -7,7 +7,7 @@ import { formatTitle } from '#core/report/document.js';
 import { toTerminal } from '#core/report/formats/terminal.js';
 import { buildTerminalReport } from '#core/report/terminal-report.js';
 import type { StatusProblem } from '#core/status/status-json.js';
-import { planOf, reportOf } from '../report/builders.js';
+import { planOf, reportOf } from '../core/report/builders.js';
 import { type Inventory, powerOff } from './events.js';
 import {
   hasKubelet,

@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
 import * as clusterModule from '#adapters/kubernetes/cluster.js';
-import { FakeCluster } from '../cluster/fake-cluster.js';
-import { putPod, READY, waiting } from '../cluster/objects.js';
+import { FakeCluster } from '../adapters/kubernetes/fake-cluster.js';
+import { putPod, READY, waiting } from '../adapters/kubernetes/objects.js';
 import type { JobOptions } from '../docs/on-github.js';
 import { minis } from '../docs/samples/operator.js';
 import type { Stored } from '../helpers/kubectl.js';

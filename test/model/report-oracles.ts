@@ -1,7 +1,7 @@
 import { type Block, type Line, lineText } from '#core/report/block.js';
 import { buildDocument, formatTitle } from '#core/report/document.js';
 import type { RunReport } from '#core/report/run-report.js';
-import { findContradiction } from '../report/contradictions.js';
+import { findContradiction } from '../core/report/contradictions.js';
 import type { Inventory } from './events.js';
 import { hasKubelet, isActive, machineOf } from './fleet.js';
 import { type Effect, Violation } from './oracles.js';

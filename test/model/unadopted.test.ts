@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { Members } from '#core/state/etcd/members.js';
-import { flat, INVENTORY } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
+import { flat, INVENTORY } from '../engine/commands/five-hosts.js';
 import { leftoverSqlite, loseDatastore, playbook, powerOff, stop, straySqlite, wipe } from './events.js';
 import { quiesce, UNMANAGED, votersOf, withMachine } from './fleet.js';
 import { followAdvice } from './operator.js';

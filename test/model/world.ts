@@ -19,7 +19,7 @@ import { planWithPreflight } from '#engine/reconcile/preflight/run-checks.js';
 import { assessRecovery } from '#engine/reconcile/recovery/gather-evidence.js';
 import { readStatus } from '#engine/reconcile/status/read-status.js';
 import type { Fleets } from '#engine/revisions/read-fleets.js';
-import { planOf, reportOf } from '../report/builders.js';
+import { planOf, reportOf } from '../core/report/builders.js';
 import { runBothPasses } from './apply-and-upgrade.js';
 import { advance, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';

@@ -1,8 +1,8 @@
 import type { Mutation } from './mutate.js';
 
 const AUTHORIZATION = 'src/engine/reconcile/executor/step-authorization.ts';
-const mandateTest = (name: string) => ({ file: 'test/reconcile/executor/step-authorization.test.ts', name });
-const observerTest = (name: string) => ({ file: 'test/reconcile/executor/run-observer.long.test.ts', name });
+const mandateTest = (name: string) => ({ file: 'test/engine/reconcile/executor/step-authorization.test.ts', name });
+const observerTest = (name: string) => ({ file: 'test/engine/reconcile/executor/run-observer.long.test.ts', name });
 
 const OBSERVATIONS: readonly Mutation[] = [
   {
@@ -10,28 +10,28 @@ const OBSERVATIONS: readonly Mutation[] = [
     file: 'src/engine/reconcile/executor/reused-answers.ts',
     from: '|| !matchesAny(step, HARMLESS)',
     to: '',
-    test: { file: 'test/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
+    test: { file: 'test/engine/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
     name: 'observation: the earlier health serves a step that the plan did not predict',
     file: 'src/engine/reconcile/executor/execute.ts',
     from: '!observer.isFreshEnoughFor(next.steps)',
     to: 'false',
-    test: { file: 'test/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
+    test: { file: 'test/engine/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
     name: 'observation: a batch begins on an observation from before slow preflight checks',
     file: 'src/engine/reconcile/executor/execute.ts',
     from: 'run.observer.isOutdated ?',
     to: 'false ?',
-    test: { file: 'test/reconcile/executor/run-observer.long.test.ts', name: 'no file is sent' },
+    test: { file: 'test/engine/reconcile/executor/run-observer.long.test.ts', name: 'no file is sent' },
   },
   {
     name: 'observation: a server with other members keeps its identity',
     file: 'src/engine/reconcile/observe/observe-servers.ts',
     from: '&& memberListKey(server) === memberListKey(reference)',
     to: '',
-    test: { file: 'test/reconcile/observe/observe-servers.test.ts', name: 'the questions are' },
+    test: { file: 'test/engine/reconcile/observe/observe-servers.test.ts', name: 'the questions are' },
   },
   {
     name: 'observation age: commands notice no sleep',
@@ -62,21 +62,21 @@ const LOCK: readonly Mutation[] = [
     file: 'src/adapters/kubernetes/lock/cluster-lock.ts',
     from: 'if (trustsRenewal && isCurrent) return OK;',
     to: 'if (trustsRenewal) return OK;',
-    test: { file: 'test/cluster/lock/cluster-lock.test.ts', name: 'trusted and on time' },
+    test: { file: 'test/adapters/kubernetes/lock/cluster-lock.test.ts', name: 'trusted and on time' },
   },
   {
     name: 'lock: the executor ignores its loss',
     file: 'src/engine/reconcile/executor/execute-batch.ts',
     from: 'if (!held.ok) return;',
     to: '',
-    test: { file: 'test/reconcile/executor/execute.test.ts', name: 'loses its lock' },
+    test: { file: 'test/engine/reconcile/executor/execute.test.ts', name: 'loses its lock' },
   },
   {
     name: 'lock: the executor trusts the last renewal before a removal',
     file: 'src/engine/reconcile/executor/execute-batch.ts',
     from: '!needsFreshEvidence(step)',
     to: 'true',
-    test: { file: 'test/reconcile/executor/execute.test.ts', name: 'loses its lock' },
+    test: { file: 'test/engine/reconcile/executor/execute.test.ts', name: 'loses its lock' },
   },
 ];
 
@@ -138,35 +138,35 @@ const TRUST: readonly Mutation[] = [
     file: 'src/adapters/hosts/systemd/config/named-files.ts',
     from: 'paths.filter((path) => usedByPeer.has(path))',
     to: 'paths',
-    test: { file: 'test/hosts/systemd/config/named-files.test.ts', name: 'a server is not asked' },
+    test: { file: 'test/adapters/hosts/systemd/config/named-files.test.ts', name: 'a server is not asked' },
   },
   {
     name: "trust: an agent's path replaces a file of a demoted server",
     file: 'src/adapters/hosts/systemd/role-change/agent-paths.ts',
     from: 'if (digest === null)',
     to: 'if (true)',
-    test: { file: 'test/hosts/systemd/role-change/agent-paths.test.ts', name: 'a demotion is refused' },
+    test: { file: 'test/adapters/hosts/systemd/role-change/agent-paths.test.ts', name: 'a demotion is refused' },
   },
   {
     name: "trust: one agent's command counts as common",
     file: 'src/core/state/role-change/agent-commands.ts',
     from: 'Math.max(1, agents.length / 2)',
     to: '0',
-    test: { file: 'test/state/role-change/agent-commands.test.ts', name: 'a dry run follows' },
+    test: { file: 'test/core/state/role-change/agent-commands.test.ts', name: 'a dry run follows' },
   },
   {
     name: 'trust: keys are purged in an unhealthy cluster',
     file: 'src/core/status/purge-keys/plan.ts',
     from: 'healthy && voters?.healthy === voters?.total && ',
     to: '',
-    test: { file: 'test/commands/purge-keys.long.test.ts', name: 'is refused' },
+    test: { file: 'test/engine/commands/purge-keys.long.test.ts', name: 'is refused' },
   },
   {
     name: 'trust: a purge relies on what it saw before the prompt',
     file: 'src/engine/reconcile/purge-keys.ts',
     from: 'await assessPurge(options);',
     to: 'confirmed;',
-    test: { file: 'test/commands/purge-keys.long.test.ts', name: 'at the prompt' },
+    test: { file: 'test/engine/commands/purge-keys.long.test.ts', name: 'at the prompt' },
   },
 ];
 

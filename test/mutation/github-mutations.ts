@@ -1,6 +1,9 @@
 import type { Mutation } from './mutate.js';
 
-const recordTest = (name: string) => ({ file: 'test/commands/merge-prediction/state-record.long.test.ts', name });
+const recordTest = (name: string) => ({
+  file: 'test/engine/commands/merge-prediction/state-record.long.test.ts',
+  name,
+});
 
 const REVIEW: readonly Mutation[] = [
   {
@@ -36,14 +39,14 @@ const REVIEW: readonly Mutation[] = [
     file: 'src/core/plan/next-apply/possible-restarts.ts',
     from: 'return runsOlderVersion(host) || ',
     to: 'return ',
-    test: { file: 'test/report/common-checks.long.test.ts', name: 'after an upgrade has stalled' },
+    test: { file: 'test/core/report/common-checks.long.test.ts', name: 'after an upgrade has stalled' },
   },
   {
     name: 'review: a late index counts as a direct push',
     file: 'src/adapters/github/merged-pull-request.ts',
     from: 'late ?? { reason, isDirectPush: false }',
     to: 'late ?? { reason, isDirectPush: true }',
-    test: { file: 'test/github/reviewed-plan.test.ts', name: 'late index.*never listed' },
+    test: { file: 'test/adapters/github/reviewed-plan.test.ts', name: 'late index.*never listed' },
   },
 ];
 
@@ -53,21 +56,21 @@ const SETUP: readonly Mutation[] = [
     file: 'src/workstation/init/access/grant-access.ts',
     from: 'await session.questions?.confirm(question, false)',
     to: 'true',
-    test: { file: 'test/init/access/grant-access.test.ts', name: 'only if the user agrees' },
+    test: { file: 'test/workstation/init/access/grant-access.test.ts', name: 'only if the user agrees' },
   },
   {
     name: "init: the variable's key is authorised although the hosts have another",
     file: 'src/workstation/init/access/grant-access.ts',
     from: 'if (hostsWithOtherKey.length > 0) {',
     to: 'if (false) {',
-    test: { file: 'test/init/access/grant-access.test.ts', name: 'changes no host' },
+    test: { file: 'test/workstation/init/access/grant-access.test.ts', name: 'changes no host' },
   },
   {
     name: 'init: a secret in an unpushed commit is published',
     file: 'src/workstation/init/pull-request/commit.ts',
     from: 'workflow === null ? [] : listUnpushed(checkout)',
     to: '[]',
-    test: { file: 'test/inventory-editor/unpublished.long.test.ts', name: 'a later commit has deleted' },
+    test: { file: 'test/workstation/inventory-editor/unpublished.long.test.ts', name: 'a later commit has deleted' },
   },
 ];
 

@@ -7,7 +7,7 @@ const COMPOSE_FILES = 'src/adapters/hosts/compose/files.ts';
 const DROP_IN = 'src/node/systemd/fleet-role.conf';
 
 const entrypointTest = (name: string) => ({ file: 'test/node/entrypoint.test.ts', name });
-const composeTest = (name: string) => ({ file: 'test/hosts/compose/files.test.ts', name });
+const composeTest = (name: string) => ({ file: 'test/adapters/hosts/compose/files.test.ts', name });
 const conditionTest = (name: string) => ({ file: 'test/node/systemd.test.ts', name });
 
 const SCRIPT_ROWS: readonly Mutation[] = [
@@ -239,7 +239,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
     file: 'src/core/plan/apply/turn-off.ts',
     from: '!wasManaged(facts) ||',
     to: '',
-    test: { file: 'test/plan/rules/collection.test.ts', name: 'only from a cluster that fleet-role has managed' },
+    test: { file: 'test/core/plan/rules/collection.test.ts', name: 'only from a cluster that fleet-role has managed' },
   },
 ];
 

@@ -3,7 +3,7 @@ import type { Mutation } from './mutate.js';
 
 const scriptTest = (name: string) => ({ file: 'test/node/recover-datastore.long.test.ts', name });
 const modelTest = (name: string) => ({ file: 'test/model/recover.test.ts', name });
-const restoreTest = (name: string) => ({ file: 'test/commands/restore.long.test.ts', name });
+const restoreTest = (name: string) => ({ file: 'test/engine/commands/restore.long.test.ts', name });
 
 const RECOVERY: readonly Mutation[] = [
   {
@@ -101,28 +101,28 @@ const MIGRATION: readonly Mutation[] = [
     file: 'src/core/plan/etcd/sqlite-migration.ts',
     from: ', backsUp: true',
     to: '',
-    test: { file: 'test/plan/etcd/sqlite-migration.test.ts', name: 'is backed up' },
+    test: { file: 'test/core/plan/etcd/sqlite-migration.test.ts', name: 'is backed up' },
   },
   {
     name: 'backup: Compose makes none before the migration to etcd',
     file: 'src/adapters/hosts/compose/step-scripts.ts',
     from: 'if (backsUp) return',
     to: 'if (false) return',
-    test: { file: 'test/hosts/compose/runtime.test.ts', name: 'before a migration' },
+    test: { file: 'test/adapters/hosts/compose/runtime.test.ts', name: 'before a migration' },
   },
   {
     name: 'backup: systemd makes none before the migration to etcd',
     file: 'src/adapters/hosts/systemd/runtime.ts',
     from: "step.action === 'stop-service' && step.backsUp",
     to: 'false',
-    test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'before a migration' },
+    test: { file: 'test/adapters/hosts/systemd/runtime.test.ts', name: 'before a migration' },
   },
   {
     name: 'backup: a start of k3s during the copy is ignored',
     file: 'src/adapters/hosts/data-directory/sqlite-backup.sh',
     from: '! is_stopped',
     to: 'false',
-    test: { file: 'test/hosts/sqlite-backup.long.test.ts', name: 'systemd.*started during the copy' },
+    test: { file: 'test/adapters/hosts/sqlite-backup.long.test.ts', name: 'systemd.*started during the copy' },
   },
   {
     name: 'migration: a command runs on the etcd of an unfinished migration',

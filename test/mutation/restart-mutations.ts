@@ -1,7 +1,7 @@
 import type { Mutation } from './mutate.js';
 
-const takeOutTest = (name: string) => ({ file: 'test/commands/drain-and-uncordon.long.test.ts', name });
-const podsTest = (name: string) => ({ file: 'test/commands/upgrade-with-pods.long.test.ts', name });
+const takeOutTest = (name: string) => ({ file: 'test/engine/commands/drain-and-uncordon.long.test.ts', name });
+const podsTest = (name: string) => ({ file: 'test/engine/commands/upgrade-with-pods.long.test.ts', name });
 
 const NODE_RESTARTS: readonly Mutation[] = [
   {
@@ -23,7 +23,7 @@ const NODE_RESTARTS: readonly Mutation[] = [
     file: 'src/adapters/hosts/compose/server-settings.ts',
     from: '...serverAddresses, ',
     to: '',
-    test: { file: 'test/hosts/compose/runtime.test.ts', name: 'still probes the other servers' },
+    test: { file: 'test/adapters/hosts/compose/runtime.test.ts', name: 'still probes the other servers' },
   },
   {
     name: 'rollout: the server of an in-cluster Headscale is restarted',
@@ -57,35 +57,35 @@ const WORKLOADS: readonly Mutation[] = [
     file: 'src/adapters/kubernetes/drain/drain-node.ts',
     from: 'recorded.ok && hasDns ?',
     to: 'false ?',
-    test: { file: 'test/cluster/pods/system-pods.test.ts', name: 'only once its replacement' },
+    test: { file: 'test/adapters/kubernetes/pods/system-pods.test.ts', name: 'only once its replacement' },
   },
   {
     name: 'workloads: a Deployment is not followed',
     file: 'src/core/state/pods/baseline.ts',
     from: 'set?.controller ? workloadKey(pod.namespace, set.controller) : own',
     to: 'own',
-    test: { file: 'test/cluster/pods/baseline.test.ts', name: 'followed through' },
+    test: { file: 'test/adapters/kubernetes/pods/baseline.test.ts', name: 'followed through' },
   },
   {
     name: 'workloads: a missing pod counts as recovered',
     file: 'src/core/state/pods/baseline.ts',
     from: 'Math.max(before, pods.length)',
     to: 'pods.length',
-    test: { file: 'test/cluster/pods/baseline.test.ts', name: 'while its owner exists' },
+    test: { file: 'test/adapters/kubernetes/pods/baseline.test.ts', name: 'while its owner exists' },
   },
   {
     name: 'workloads: placement ignores volumes',
     file: 'src/core/state/pods/scheduling.ts',
     from: 'this.#residents.get(node.name), volumes)',
     to: 'this.#residents.get(node.name))',
-    test: { file: 'test/preflight/pods/placement.test.ts', name: 'local volume' },
+    test: { file: 'test/core/preflight/pods/placement.test.ts', name: 'local volume' },
   },
   {
     name: 'drain: a pod that fits no other node is evicted beside a blocked one',
     file: 'src/adapters/kubernetes/drain/eviction-order.ts',
     from: 'if (!otherNodes.admits(pod)) return LAST;',
     to: '',
-    test: { file: 'test/cluster/drain/drain-node.test.ts', name: 'spares a pod that fits no other node' },
+    test: { file: 'test/adapters/kubernetes/drain/drain-node.test.ts', name: 'spares a pod that fits no other node' },
   },
   {
     name: 'drain: a blocked pod stays although it would not outlive the restart',
@@ -171,14 +171,14 @@ const ROLLBACKS: readonly Mutation[] = [
     file: 'src/adapters/hosts/systemd/runtime.ts',
     from: "versionsDiffer(version, host.k3sVersion?.text ?? '')",
     to: 'false',
-    test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'a rollback installs the previous binary' },
+    test: { file: 'test/adapters/hosts/systemd/runtime.test.ts', name: 'a rollback installs the previous binary' },
   },
   {
     name: 'rollback: its exemption from the checksum covers the declared release too',
     file: 'src/adapters/hosts/systemd/runtime.ts',
     from: "versionsDiffer(version, host.k3sVersion?.text ?? '')",
     to: 'true',
-    test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'no other build of the declared release' },
+    test: { file: 'test/adapters/hosts/systemd/runtime.test.ts', name: 'no other build of the declared release' },
   },
   {
     name: 'rollback: an unverified release ends the record',

@@ -1,7 +1,7 @@
 import type { Mutation } from './mutate.js';
 
-const lostTest = (name: string) => ({ file: 'test/commands/lost-hosts/replace.long.test.ts', name });
-const deadTest = (name: string) => ({ file: 'test/commands/lost-hosts/dead-server.long.test.ts', name });
+const lostTest = (name: string) => ({ file: 'test/engine/commands/lost-hosts/replace.long.test.ts', name });
+const deadTest = (name: string) => ({ file: 'test/engine/commands/lost-hosts/dead-server.long.test.ts', name });
 const replacementTest = (name: string) => ({ file: 'test/model/replacement.test.ts', name });
 
 const LOST_HOSTS: readonly Mutation[] = [
@@ -90,21 +90,21 @@ const VOLUMES: readonly Mutation[] = [
     file: 'src/adapters/hosts/compose/volumes/storage.sh',
     from: 'mkdir -p "$to" && retire "$to"',
     to: 'mkdir -p "$to"',
-    test: { file: 'test/hosts/compose/storage.test.ts', name: 'an older copy is set aside' },
+    test: { file: 'test/adapters/hosts/compose/storage.test.ts', name: 'an older copy is set aside' },
   },
   {
     name: 'volumes: the holder file counts after the new role has started',
     file: 'src/adapters/hosts/compose/volumes/owning-role.ts',
     from: "files.get('role') === ''",
     to: 'true',
-    test: { file: 'test/hosts/compose/storage.test.ts', name: 'only behind the fence' },
+    test: { file: 'test/adapters/hosts/compose/storage.test.ts', name: 'only behind the fence' },
   },
   {
     name: "volumes: a claim's only data is set aside",
     file: 'src/core/preflight/volumes.ts',
     from: 'isDuplicate || claimed.length === 0',
     to: 'true',
-    test: { file: 'test/reconcile/preflight/volumes.test.ts', name: 'the only copy' },
+    test: { file: 'test/engine/reconcile/preflight/volumes.test.ts', name: 'the only copy' },
   },
 ];
 
@@ -114,7 +114,7 @@ const MEMBERSHIP: readonly Mutation[] = [
     file: 'src/core/plan/apply/turn-off.ts',
     from: 'refused.length > 0 ? stop(refused) : runSteps(hostPlans.flatMap(({ steps }) => steps))',
     to: '{ steps: hostPlans.flatMap(({ steps }) => steps), refused }',
-    test: { file: 'test/commands/refused-runs.long.test.ts', name: 'a sleeping agent, turning off' },
+    test: { file: 'test/engine/commands/refused-runs.long.test.ts', name: 'a sleeping agent, turning off' },
   },
   {
     name: 'rejoin: the member of another machine is removed',

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { observeWorkloads } from '#adapters/kubernetes/pods/workloads.js';
-import { FakeCluster, N1 } from '../../cluster/fake-cluster.js';
-import { putPod, READY } from '../../cluster/objects.js';
+import { FakeCluster, N1 } from '../../adapters/kubernetes/fake-cluster.js';
+import { putPod, READY } from '../../adapters/kubernetes/objects.js';
 import { minis, testSpecialCase } from './operator.js';
 
 /** A database whose only replica runs on mini4, with a PodDisruptionBudget. */

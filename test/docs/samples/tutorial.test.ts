@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readmeWorkflows } from '../../helpers/readme-workflows.js';
-import { inputsOf } from '../../init/workflow/workflow-inputs.js';
 import { loseDatastore } from '../../model/events.js';
+import { inputsOf } from '../../workstation/init/workflow/workflow-inputs.js';
 import { blocks, read } from '../markdown.js';
 import { commitAsPrinted, Operator, testPage } from './operator.js';
 import { runSetUp } from './set-up.js';

@@ -5,7 +5,7 @@ import { INVENTORY, unadopted } from './samples.js';
 
 const page = read('docs/reference/variables.md');
 
-test('the tables have every prefixed variable, in the form that test/contract/record.mjs reads', () => {
+test('the tables have every prefixed variable, in the form that test/compatibility/contract/record.mjs reads', () => {
   const listed = [...page.matchAll(/^\| `(\w+)` \| (?:all|cluster|host) /gm)].map(([, name]) => name);
   const prefixed = [...CURRENT_VARIABLES].filter((name) => /^(?:fleet_role|github_runner)_/.test(name));
   expect(listed.toSorted()).toEqual(prefixed.toSorted());

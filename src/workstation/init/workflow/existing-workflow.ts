@@ -46,7 +46,7 @@ const DRIFT_ISSUE_LINES = /^ {4}permissions:\n(?: {6}.*\n){2} {6}issues: write\n
 /** The form for manual runs, and the lines that pass its fields to the action. */
 const FORM_LINES = /^ {2}workflow_dispatch:\n(?: {4}.*\n)+|^ {10}[\w-]+: \$\{\{.*\binputs\..*\n/gm;
 
-/** The `formDigest` of each workflow in test/init/workflow/released-workflows. */
+/** The `formDigest` of each workflow in test/workstation/init/workflow/released-workflows. */
 const RELEASED_FORMS: readonly string[] = [
   '1d9915c02c61f86f',
   '37d640c860653f9f',

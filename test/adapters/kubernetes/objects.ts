@@ -1,0 +1,58 @@
+import type { MemoryCluster } from '../../helpers/kubectl.js';
+
+export interface PodOptions {
+  /** The kind of the pod's controller, or null for a bare pod. */
+  readonly owner?: string | null;
+  readonly metadata?: object;
+  readonly spec?: object;
+  readonly status?: object;
+}
+
+/** By default, a running pod of a ReplicaSet in the namespace `apps` on the node `mini`. */
+export function putPod(
+  cluster: MemoryCluster,
+  name: string,
+  { owner = 'ReplicaSet', metadata, spec, status }: PodOptions = {},
+): void {
+  const app = name.replace(/-\d$/, '');
+  const ownerReferences = owner === null ? undefined : [{ kind: owner, name: app, controller: true }];
+  cluster.put('pods', {
+    metadata: { name, namespace: 'apps', uid: name, labels: { app }, ownerReferences, ...metadata },
+    spec: { nodeName: 'mini', ...spec },
+    status: { phase: 'Running', ...status },
+  });
+}
+
+export function putBudget(
+  cluster: MemoryCluster,
+  app: string,
+  disruptionsAllowed: number,
+  metadata: object = {},
+): void {
+  cluster.put('poddisruptionbudgets.policy', {
+    metadata: { name: `${app}-budget`, namespace: 'apps', ...metadata },
+    spec: { selector: { matchLabels: { app } } },
+    status: { disruptionsAllowed },
+  });
+}
+
+export const READY = { conditions: [{ type: 'Ready', status: 'True' }] };
+export const waiting = (reason: string) => ({ containerStatuses: [{ state: { waiting: { reason } } }] });
+
+/** A pod of k3s's CoreDNS Deployment. `name` is `coredns-HASH-DIGIT`. */
+export function putDnsPod(cluster: MemoryCluster, name: string, nodeName: string, status: object = READY): void {
+  const labels = { 'k8s-app': 'kube-dns', 'pod-template-hash': name.split('-')[1] };
+  putPod(cluster, name, { metadata: { namespace: 'kube-system', labels }, spec: { nodeName }, status });
+}
+
+/** The Deployment, and its ReplicaSets with their replicas by hash. */
+export function putDnsDeployment(cluster: MemoryCluster, sets: Record<string, number>, replicas = 1): void {
+  const metadata = { name: 'coredns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } };
+  cluster.put('deployments.apps', { metadata, spec: { replicas } });
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name: 'coredns', controller: true }];
+  for (const [hash, replicas] of Object.entries(sets))
+    cluster.put('replicasets.apps', {
+      metadata: { ...metadata, name: `coredns-${hash}`, ownerReferences },
+      spec: { replicas },
+    });
+}

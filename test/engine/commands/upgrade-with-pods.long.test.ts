@@ -1,0 +1,231 @@
+import { describe, expect, test } from 'vitest';
+import type { Job } from '../../docs/on-github.js';
+import { withNode } from '../../model/fleet.js';
+import { Pods } from '../../model/pods.js';
+import { flat } from './five-hosts.js';
+import { FIX, isGreen, MINOR, OLD, PATCH, textOf, upgradingOwner } from './upgrading-owner.js';
+
+// Upgrades and restarts of nodes whose pods cannot leave, or are slow to return.
+
+const SLOW = { timeout: 180_000 };
+const all = (version: string) => Array(5).fill(version);
+const expectGreen = (job: Job) => expect(isGreen(job), textOf(job)).toBe(true);
+
+/** A database with one instance has a budget that never allows an eviction. */
+function withDatabase(): Pods {
+  const pods = new Pods();
+  pods.database('pg', 'mini3');
+  pods.deploy('photos', 'mini3', { volume: 'local-path' });
+  pods.deploy('web', 'mini3');
+  return pods;
+}
+
+const appsOf = (names: string[]) => [...new Set(names.map((name) => name.replace(/-\d+$/, '')))];
+
+describe('beside a database that cannot be evicted', SLOW, () => {
+  test('a patch upgrade under systemd moves only the pod that can move, and names the others', async () => {
+    const [owner, pods] = [await upgradingOwner({ macs: false }), withDatabase()];
+    const { plan, apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    expect(textOf(plan)).toContain('budget refuses for two minutes, or if it fits no other node.');
+    expectGreen(apply);
+    expect(textOf(apply)).toMatch(/stayed on mini3, and were not restarted: apps\/pg-1 \(.*apps\/photos-\d+ \(/);
+    expect(textOf(apply)).not.toContain('cannot use them');
+    expect([owner.running(), appsOf(pods.evicted)]).toEqual([all(PATCH), ['web']]);
+    expect(Object.keys(pods.downtime)).toEqual(['web']);
+  });
+
+  test('a restart under systemd goes on after two minutes, and evicts the other pods', async () => {
+    const [owner, pods] = [await upgradingOwner({ macs: false }), withDatabase()];
+    const dryRun = await owner.on.manual({ mode: 'restart', host: 'mini3', 'dry-run': true }, pods.options);
+    expect(textOf(dryRun)).toContain('stays and keeps running if its disruption budget refuses for two minutes.');
+    expect(dryRun.check.summary.replaceAll('`', '')).toContain('keep running on mini3: apps/pg-1');
+    const restart = await owner.on.manual({ mode: 'restart', host: 'mini3' }, pods.options);
+    expectGreen(restart);
+    expect(textOf(restart)).toContain('restarted: apps/pg-1 (blocked by PodDisruptionBudget apps/pg-primary).');
+    expect(textOf(restart)).not.toContain('claim apps/pg-1');
+    expect(appsOf(pods.evicted)).toEqual(['web', 'photos']);
+    expect(pods.downtime.photos).toBeLessThan(60);
+    expect(pods.seconds).toBeGreaterThan(120);
+    expect(pods.seconds).toBeLessThan(240);
+  });
+
+  test.each([
+    ['a patch upgrade on Macs', true, PATCH],
+    ['a minor upgrade under systemd', false, MINOR],
+  ])('%s fails without stopping the neighbour, and its advice finishes it', async (_, macs, version) => {
+    const [owner, pods] = [await upgradingOwner({ macs }), withDatabase()];
+    const { plan, apply } = await owner.merge(owner.declare(version), pods.options);
+    expect(textOf(plan)).not.toContain('keeps running');
+    expect([isGreen(apply), appsOf(pods.evicted), pods.downtime.photos]).toEqual([false, ['web'], undefined]);
+    expect(textOf(apply)).toContain('The budget apps/pg-primary belongs to Cluster apps/pg');
+    expect(textOf(apply)).toMatch(/set drain: none under with: in the workflow file.*\(mode: upgrade\)/s);
+    expectGreen(
+      await owner.on.manual({ mode: macs ? 'upgrade' : 'apply' }, { ...pods.options, inputs: { drain: 'none' } }),
+    );
+    expect(owner.running()).toEqual(all(version));
+  });
+
+  test('the command drain still needs an empty node under systemd', async () => {
+    const [owner, pods] = [await upgradingOwner({ macs: false }), withDatabase()];
+    const drain = await owner.on.manual({ mode: 'drain', host: 'mini3' }, pods.options);
+    expect(textOf(drain)).toContain('Could not evict all pods from mini3');
+    expect(pods.downtime.photos).toBeUndefined();
+  });
+});
+
+describe('on Macs', SLOW, () => {
+  test('a database with three instances keeps its primary throughout', async () => {
+    const [owner, pods] = [await upgradingOwner(), new Pods()];
+    pods.database('pg', 'mini3', 'mini4', 'mini5');
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    expect([isGreen(apply), pods.downtime], textOf(apply)).toEqual([true, {}]);
+  });
+
+  test("a pod on a Longhorn volume does not wait for Longhorn's budget", async () => {
+    const [owner, pods] = [await upgradingOwner(), new Pods()];
+    pods.deploy('notes', 'mini3', { volume: 'driver.longhorn.io' });
+    pods.deploy('photos', 'mini3', { volume: 'local-path' });
+    pods.instanceManager('mini3');
+    expectGreen((await owner.merge(owner.declare(PATCH), pods.options)).apply);
+    expect(appsOf(pods.evicted)).toEqual(['notes', 'instance-manager-mini3', 'photos']);
+  });
+
+  test("Longhorn's last replica costs a pod on a local volume nothing, and is named", async () => {
+    const [owner, pods] = [await upgradingOwner(), new Pods()];
+    pods.deploy('photos', 'mini3', { volume: 'local-path' });
+    pods.instanceManager('mini3', true);
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    expect(textOf(apply)).toContain('belongs to InstanceManager apps/instance-manager-mini3');
+    expect(pods.downtime).toEqual({});
+  });
+
+  test('a pod on an attached volume waits for a database, although Longhorn is blocked too', async () => {
+    const [owner, pods] = [await upgradingOwner(), withDatabase()];
+    pods.deploy('notes', 'mini3', { volume: 'driver.longhorn.io' });
+    pods.instanceManager('mini3');
+    await owner.merge(owner.declare(PATCH), pods.options);
+    expect(appsOf(pods.evicted)).toEqual(['web']);
+  });
+});
+
+describe('after the wait for workloads has timed out', SLOW, () => {
+  async function stalled(pullSeconds: number) {
+    const [owner, pods] = [await upgradingOwner(), new Pods()];
+    pods.deploy('assistant', 'mini2');
+    pods.slowDownNextPull(pullSeconds);
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    expect([isGreen(apply), owner.running()]).toEqual([false, [OLD, PATCH, OLD, OLD, OLD]]);
+    return { owner, pods, apply };
+  }
+
+  test('the next merge continues once they have recovered, as its check says', async () => {
+    const { owner, pods, apply: first } = await stalled(900);
+    expect(textOf(first)).toContain('Once the workloads are ready, the next apply continues.');
+    expect(textOf(await owner.on.nightly(pods.options))).toContain('the next apply continues');
+    pods.pass(3600);
+    const { plan, apply } = await owner.merge(owner.unrelated, pods.options);
+    expectGreen(plan);
+    expect(textOf(plan)).toMatch(/one at a time: mini1, mini3, mini4 and mini5/);
+    expectGreen(apply);
+    expect([apply.restarted, owner.running()]).toEqual([['mini1', 'mini3', 'mini4', 'mini5'], all(PATCH)]);
+  });
+
+  test('no merge takes the release to another node while they stay down', async () => {
+    const { owner, pods } = await stalled(1e9);
+    for (let merges = 0; merges < 2; merges++) {
+      const { apply } = await owner.merge(owner.unrelated, pods.options);
+      expect([apply.result, apply.restarted], textOf(apply)).toEqual(['failed', []]);
+      expect(textOf(apply)).toContain('Deployment apps/assistant (0 of 1 pods ready');
+    }
+  });
+
+  test('the next release takes over', async () => {
+    const { owner, pods } = await stalled(900);
+    pods.pass(3600);
+    expectGreen((await owner.merge(owner.declare(FIX), pods.options)).apply);
+    expect(owner.running()).toEqual(all(FIX));
+  });
+
+  test('an abandoned release stays halted', async () => {
+    const { owner, pods } = await stalled(900);
+    await owner.on.manual({ mode: 'upgrade', abandon: true }, pods.options);
+    pods.pass(3600);
+    expect((await owner.merge(owner.unrelated, pods.options)).apply).toMatchObject({
+      result: 'refused',
+      restarted: [],
+    });
+  });
+
+  test('in a rollback, the upgrade stays ended', async () => {
+    const [owner, pods] = [await upgradingOwner(), new Pods()];
+    pods.deploy('assistant', 'mini2');
+    pods.slowDownNextPull(900);
+    owner.breakRelease(PATCH);
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    expect(textOf(apply)).toContain('These workloads are less ready');
+    expect(textOf(await owner.on.nightly(pods.options))).not.toContain('has not finished');
+  });
+
+  test('the printed override finishes the upgrade', async () => {
+    const { owner, pods, apply } = await stalled(1e9);
+    expectGreen(await owner.on.manual(readOverride(apply, 'workloads'), pods.options));
+    expect(owner.running()).toEqual(all(PATCH));
+  });
+});
+
+/** The form as the report's advice on `ignore-preflight: CODE` fills it in. */
+function readOverride(job: Job, code: string) {
+  const mode = new RegExp(`ignore-preflight: ${code} in the workflow's form \\(mode: (\\w+)\\)`).exec(textOf(job))?.[1];
+  expect(mode, textOf(job)).toBeDefined();
+  return { mode, 'ignore-preflight': code };
+}
+
+describe('advice', SLOW, () => {
+  const newAddress = {
+    beforeStep: (state, { action, host }) =>
+      action === 'await-ready' && host === 'mini2' ? withNode(state, host, { address: '172.18.0.2' }) : state,
+  };
+  const setUp = (state) => withNode(state, 'mini2', { address: 'mini2' });
+
+  test('on a new address names the mode that accepts it', async () => {
+    const owner = await upgradingOwner({ setUp });
+    const apply = await owner.push(owner.declare(PATCH), newAddress);
+    expectGreen(await owner.on.manual(readOverride(apply, 'node-address')));
+    expect(owner.running()).toEqual(all(PATCH));
+  });
+
+  test('on a new address names the command that accepts it', async () => {
+    const { session, declare, running } = await upgradingOwner({ setUp });
+    declare(PATCH)();
+    session.commit();
+    const screen = flat(await session.run('apply', { exitCode: 1, ...newAddress }));
+    const [, option, command] = /(--ignore-preflight node-address) \(with "fleet-role (\w+)"\)/.exec(screen) ?? [];
+    await session.run(`${command} ${option}`);
+    expect(running()).toEqual(all(PATCH));
+  });
+
+  // A failed Plan of system-upgrade-controller leaves its cordon behind.
+  test('lifts a leftover cordon', async () => {
+    const owner = await upgradingOwner({ macs: false });
+    owner.operator.happen(withNode, 'mini1', { cordoned: true, isCordonForeign: true });
+    const { apply } = await owner.merge(owner.declare(PATCH));
+    const [, node] = /kubectl uncordon (\w+)/.exec(textOf(apply)) ?? [];
+    owner.operator.happen(withNode, node, { cordoned: false, isCordonForeign: false });
+    expectGreen(await owner.on.manual({ mode: 'apply' }));
+    expect(owner.running()).toEqual(all(PATCH));
+  });
+
+  // Actions Runner Controller can leave the ID of a finished job in the runner's status.
+  test('clears a runner that is stuck', async () => {
+    const [owner, pods] = [await upgradingOwner(), new Pods()];
+    pods.runner('runner-1', 'mini4');
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    const [, command] = /it is stuck: run "?kubectl (delete \S+ \S+ --namespace=\w+)/.exec(textOf(apply)) ?? [];
+    pods.kubectl(command.split(' '), '');
+    expect(pods.get('ephemeralrunners.actions.github.com', 'runner-1', 'apps')).toBeNull();
+    // The controller deletes the pod with its EphemeralRunner.
+    pods.delete('pods', 'runner-1', 'apps');
+    expectGreen(await owner.on.manual({ mode: 'upgrade' }, pods.options));
+    expect(owner.running()).toEqual(all(PATCH));
+  });
+});

@@ -45975,7 +45975,7 @@ function findCommonBase(clusters) {
 
 /***/ }),
 
-/***/ 75290:
+/***/ 89916:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -47241,6 +47241,23 @@ var observed_host = __webpack_require__(81098);
 var workloads = __webpack_require__(71623);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/way-back.js
 var way_back = __webpack_require__(35461);
+;// CONCATENATED MODULE: ./lib/core/state/upgrade/backups.js
+
+
+function sparingWayBack(facts, step) {
+    if (step.action !== 'restart-service' || !(step.version || step.backsUp))
+        return step;
+    return { ...step, keepsRelease: (0,way_back/* recordedWayBack */.N9)(facts).release, keepsBackups: !(0,way_back/* canGoBackFromNow */.uu)(facts) };
+}
+function keepsAllSnapshots(facts) {
+    return facts.state.intent.recovery !== undefined || !(0,way_back/* canGoBackFromNow */.uu)(facts);
+}
+function mayRecordNewBackup(facts) {
+    const { maintenance } = facts.state.intent;
+    const isRestart = maintenance !== undefined && !command_properties/* COMMANDS */.Lo[maintenance.mode].upgrades;
+    return isRestart || (0,way_back/* canGoBackFromNow */.uu)(facts);
+}
+
 // EXTERNAL MODULE: ./lib/core/state/volumes.js
 var volumes = __webpack_require__(13890);
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/certificate-names.js + 1 modules
@@ -47420,7 +47437,6 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
-
 async function executeStep(step, context) {
     const host = context.facts.host(step.host);
     if (host === undefined)
@@ -47505,15 +47521,8 @@ async function executeOnHost(step, host, context) {
         context.notes.push(describeCopiedVolumes(step));
     return result;
 }
-function sparingWayBack(facts, step) {
-    if (step.action !== 'restart-service' || !(step.version || step.backsUp))
-        return step;
-    return { ...step, keepsRelease: (0,way_back/* recordedWayBack */.N9)(facts).release, keepsBackups: !(0,way_back/* canGoBackFromNow */.uu)(facts) };
-}
 function offerToRecord(backup, { facts, clients, backups }) {
-    const { maintenance } = facts.state.intent;
-    const isRestart = maintenance !== undefined && !command_properties/* COMMANDS */.Lo[maintenance.mode].upgrades;
-    if (isRestart || (0,way_back/* canGoBackFromNow */.uu)(facts))
+    if (mayRecordNewBackup(facts))
         backups.push({ backup, savedAt: clients.clock() });
 }
 function noteBackup(host, path, context) {
@@ -47570,8 +47579,7 @@ async function findCauseOfTimeout(step, { facts, clients }) {
 }
 async function saveSnapshot(server, context) {
     const { facts, clients, notes } = context;
-    const keepsAll = facts.state.intent.recovery !== undefined || !(0,way_back/* canGoBackFromNow */.uu)(facts);
-    const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name, keepsAll);
+    const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name, keepsAllSnapshots(facts));
     if (result.kind === 'failed')
         return (0,step_result/* failed */.g)(result.reason);
     const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
@@ -50217,8 +50225,8 @@ var settings_settings = __webpack_require__(19633);
 var progress_progress = __webpack_require__(95175);
 // EXTERNAL MODULE: ./lib/engine/commands/progress/progress-log.js
 var progress_log = __webpack_require__(36213);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 63 modules
-var dispatch = __webpack_require__(75290);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 64 modules
+var dispatch = __webpack_require__(89916);
 // EXTERNAL MODULE: ./lib/adapters/git/refs.js
 var refs = __webpack_require__(17949);
 // EXTERNAL MODULE: ./lib/core/report/verdict.js

@@ -88,9 +88,9 @@ const REWINDS: readonly Mutation[] = [
   },
   {
     name: 'rewind: snapshots are pruned',
-    file: 'src/engine/reconcile/executor/execute-step.ts',
-    from: 'keepsAll = facts.state.intent.recovery !== undefined',
-    to: 'keepsAll = false',
+    file: 'src/core/state/upgrade/backups.ts',
+    from: 'facts.state.intent.recovery !== undefined',
+    to: 'false',
     test: restoreTest('prunes no snapshot'),
   },
 ];

@@ -134,9 +134,9 @@ const UPGRADES: readonly Mutation[] = [
   },
   {
     name: 'upgrade: an unreadable backup becomes the way back',
-    file: 'src/engine/reconcile/executor/execute-step.ts',
-    from: '|| canGoBackFromNow(facts)) backups',
-    to: '|| true) backups',
+    file: 'src/core/state/upgrade/backups.ts',
+    from: 'isRestart || canGoBackFromNow(facts)',
+    to: 'true',
     test: { file: 'test/model/failed-releases.test.ts', name: 'three failed releases keep the way back' },
   },
   {

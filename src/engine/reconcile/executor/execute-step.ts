@@ -6,7 +6,6 @@ import { explainTimeout } from '#core/diagnosis/views/waits.js';
 import type { Host } from '#core/fleet/fleet.js';
 import { manualLink } from '#core/messages/manual.js';
 import { formatIgnoreOption } from '#core/messages/option-names.js';
-import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Note } from '#core/operations/refusal.js';
 import type { HostAction, Step } from '#core/operations/step.js';
 import { isHostStep, isRunnerStep, restartSeconds, restartsService } from '#core/operations/step-properties.js';
@@ -18,7 +17,7 @@ import type { HostFacts } from '#core/state/host-facts.js';
 import { recoveryFilesOf } from '#core/state/observed/host.js';
 import { listObjects } from '#core/state/pods/workloads.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
-import { canGoBackFromNow, recordedWayBack } from '#core/state/upgrade/way-back.js';
+import { keepsAllSnapshots, mayRecordNewBackup, sparingWayBack } from '#core/state/upgrade/backups.js';
 import { RETIRED_STORAGE } from '#core/state/volumes.js';
 import { verifyBeforeJoining } from '../join-urls/certificate-names.js';
 import { reachBeforeWriting } from '../join-urls/reachability.js';
@@ -121,17 +120,8 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   return result;
 }
 
-/** A later attempt at an upgrade must displace neither the release of the way back nor its backup. */
-function sparingWayBack(facts: Facts, step: Step & HostAction): Step & HostAction {
-  if (step.action !== 'restart-service' || !(step.version || step.backsUp)) return step;
-  return { ...step, keepsRelease: recordedWayBack(facts).release, keepsBackups: !canGoBackFromNow(facts) };
-}
-
-/** The record of a restart names its own backup, but that of an upgrade only one that the way back can read. */
 function offerToRecord(backup: string, { facts, clients, backups }: StepContext): void {
-  const { maintenance } = facts.state.intent;
-  const isRestart = maintenance !== undefined && !COMMANDS[maintenance.mode].upgrades;
-  if (isRestart || canGoBackFromNow(facts)) backups.push({ backup, savedAt: clients.clock() });
+  if (mayRecordNewBackup(facts)) backups.push({ backup, savedAt: clients.clock() });
 }
 
 function noteBackup(host: string, path: string, context: StepContext): void {
@@ -201,9 +191,7 @@ async function findCauseOfTimeout(step: Step, { facts, clients }: StepContext): 
 
 async function saveSnapshot(server: Host, context: StepContext): Promise<StepResult> {
   const { facts, clients, notes } = context;
-  // The oldest snapshot may be the one that a recovery is about to restore, or the only one that the way back can use.
-  const keepsAll = facts.state.intent.recovery !== undefined || !canGoBackFromNow(facts);
-  const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name, keepsAll);
+  const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name, keepsAllSnapshots(facts));
   if (result.kind === 'failed') return failed(result.reason);
   const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
   const subject = facts.members.recoveries.isRestoreUnfinished

@@ -310,7 +310,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(145)]).then(__webpack_require__.bind(__webpack_require__, 43145));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(662)]).then(__webpack_require__.bind(__webpack_require__, 50662));
             return runInit(options, context, logger);
         }
         case 'export': {

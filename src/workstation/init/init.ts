@@ -38,7 +38,7 @@ import {
   rejectStaleWorkflow,
   withPinnedGroups,
 } from './inventory/second-init.js';
-import { planVariables } from './inventory/variables.js';
+import { planVariables } from './inventory/variables-edit.js';
 import { type Step, stepBlocks } from './next-steps/common-steps.js';
 import { terminalSteps } from './next-steps/terminal-steps.js';
 import { upgradeBlocks } from './next-steps/upgrade-advice.js';

@@ -1,5 +1,5 @@
 import { Vault } from 'ansible-vault';
-import { planVariables } from '#workstation/init/inventory/variables.js';
+import { planVariables } from '#workstation/init/inventory/variables-edit.js';
 import { Checkout, type FileEdit } from '#workstation/inventory-editor/checkout.js';
 import { type Project, readProject } from '#workstation/inventory-editor/project.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allHosts } from '#core/fleet/fleet.js';
-import { planVariables } from '#workstation/init/inventory/variables.js';
+import { planVariables } from '#workstation/init/inventory/variables-edit.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { LAYOUTS as INIT_LAYOUTS, projectOf, writeFiles } from '../init/layouts.js';

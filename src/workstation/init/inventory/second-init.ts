@@ -20,8 +20,8 @@ import { inventoryInputs } from '#workstation/inventory-editor/workspace.js';
 import type { InitSession } from '../session.js';
 import { findServedInventory } from '../workflow/existing-workflow.js';
 import { WORKFLOW_PATH } from '../workflow/render-workflow.js';
+import { listInitVariables } from './earlier-variables.js';
 import { sharesMachines } from './other-inventories.js';
-import { listInitVariables } from './variables.js';
 
 /** If the options name the groups of only one role, the other role keeps its pinned groups instead of a new guess. */
 export async function withPinnedGroups(session: InitSession): Promise<InitSession> {

@@ -12,7 +12,8 @@ import { locationOf } from '#core/messages/problem.js';
 import { type Block, listBlocks } from '#core/report/block.js';
 import { formatList } from '#core/text/lists.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
-import { disablingVariables, willRollOut } from '../inventory/variables.js';
+import { disablingVariables } from '../inventory/disabled-clusters.js';
+import { willRollOut } from '../inventory/variables.js';
 
 /** An instruction, and the lines to paste for it. */
 export type Step = readonly [text: string, ...lines: readonly string[]];

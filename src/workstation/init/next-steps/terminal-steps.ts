@@ -4,7 +4,7 @@ import { ENABLED } from '#core/fleet/variables.js';
 import { formatList } from '#core/text/lists.js';
 import { isRepeatable, listPasswordPrompts, type Options, PATH_OPTIONS } from '#workstation/environment/options.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
-import { clustersLeftOff } from '../inventory/variables.js';
+import { clustersLeftOff } from '../inventory/disabled-clusters.js';
 import type { Commit } from '../pull-request/commit.js';
 import {
   adoptionRestarts,

@@ -9,7 +9,7 @@ import type { Options } from '#workstation/environment/options.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
 import { listCredentials } from '../access/credentials.js';
 import { reads } from '../access/secret-store.js';
-import { clustersLeftOff } from '../inventory/variables.js';
+import { clustersLeftOff } from '../inventory/disabled-clusters.js';
 import type { Commit } from '../pull-request/commit.js';
 import type { InitSession } from '../session.js';
 import { isUnpushed, PLACEHOLDER_ACTION } from '../workflow/action-reference.js';

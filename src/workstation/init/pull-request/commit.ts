@@ -14,7 +14,7 @@ import {
   plainSecretWarnings,
   reviewChanges,
 } from '#workstation/inventory-editor/unpublished.js';
-import { renderInitVariables } from '../inventory/variables.js';
+import { renderInitVariables } from '../inventory/earlier-variables.js';
 import { listsToExtend, type Step } from '../next-steps/common-steps.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
 import { renderNightly, renderWorkflow } from '../workflow/render-workflow.js';

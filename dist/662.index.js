@@ -1,8 +1,8 @@
-export const id = 145;
-export const ids = [145];
+export const id = 662;
+export const ids = [662];
 export const modules = {
 
-/***/ 43145:
+/***/ 50662:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -898,77 +898,21 @@ function readLabels(runsOn) {
     return (0,dist/* isSeq */.oP)(runsOn) ? runsOn.items.map(String) : undefined;
 }
 
-// EXTERNAL MODULE: ./lib/core/fleet/deprecated.js
-var deprecated = __webpack_require__(69399);
-// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/export-warnings.js
-var export_warnings = __webpack_require__(51270);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
 var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
 var collection_settings = __webpack_require__(1610);
-// EXTERNAL MODULE: ./lib/core/inventory/dumps.js
-var dumps = __webpack_require__(10967);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/text/ini-variables.js
 var ini_variables = __webpack_require__(27938);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/text/yaml-values.js
 var yaml_values = __webpack_require__(52132);
-;// CONCATENATED MODULE: ./lib/workstation/init/inventory/variables.js
+;// CONCATENATED MODULE: ./lib/workstation/init/inventory/earlier-variables.js
 
 
 
 
 
 
-
-
-
-
-
-
-
-
-
-
-async function planVariables(project, leftOut = [], endpoint = null) {
-    await refuseNewSecrets(project);
-    const variables = chooseVariables(project, leftOut, endpoint);
-    if (Object.keys(variables).length === 0)
-        return null;
-    const draft = await inventory_editor_draft/* Draft */.K.open(project);
-    if (fleet_variables/* PINS */.$x in variables)
-        await removePins(draft);
-    const keepsJoinUrls = endpoint === null;
-    const isSet = await (0,group_all/* setForAll */.Vq)(draft, variables, (edited) => keepsTopology(project, edited, keepsJoinUrls));
-    if (!isSet || draft.edits.length > 1)
-        throw new errors/* UserError */.yo(await describeManualEdit(draft, variables));
-    return draft.edits[0] ?? null;
-}
-async function removePins(draft) {
-    const host = (0,fleet_fleet/* allHosts */.FD)(draft.before.fleet)[0]?.name ?? '';
-    const [pins] = draft.before.inventory.valuesOf(host, fleet_variables/* PINS */.$x);
-    if (pins === undefined)
-        return;
-    await draft.remove(host, pins);
-    if (draft.dropsComment)
-        throw new errors/* UserError */.yo(`Replacing ${fleet_variables/* PINS */.$x} in ${pins.file} would delete your comments in it. Move them above the variable, and run this init again. Nothing was written.`);
-}
-function chooseVariables(project, leftOut, endpoint) {
-    const pins = proposePins(project.inventory, project.inputs, leftOut);
-    if (pins.kind === 'impossible')
-        throw new errors/* UserError */.yo(`${pins.reason} Nothing was written.`);
-    const variables = {};
-    if (!hasChosenWhatToEnable(project))
-        variables[fleet_variables/* ENABLED */.ez] = true;
-    if (pins.kind === 'proposed')
-        variables[fleet_variables/* PINS */.$x] = pins.value;
-    const composeHost = (0,fleet_fleet/* allHosts */.FD)(project.fleet).find(lacksComposeFiles);
-    if (composeHost !== undefined)
-        variables[collection_override/* COMPOSE_FILES */.Zz] = (0,collection_override/* composeFilesTemplate */.ct)(composeHost);
-    Object.assign(variables, rolloutVariables(project));
-    if (endpoint !== null)
-        variables[ENDPOINT] = endpoint;
-    return variables;
-}
 function listInitVariables({ inventory }, host) {
     const values = {
         [fleet_variables/* ENABLED */.ez]: true,
@@ -988,72 +932,6 @@ function renderInitVariables(project) {
         ini_variables/* INI */.z.assign('', { group: 'all' }, name, written) ?? '',
         `${name}=${written}`,
     ]);
-}
-function hasChosenWhatToEnable(project) {
-    const { inventory, fleet } = project;
-    return ((0,deprecated/* usesDeprecatedController */.aA)(inventory) ||
-        clustersLeftOff(project).length > 0 ||
-        (0,fleet_fleet/* allHosts */.FD)(fleet).every(({ name }) => inventory.valuesOf(name, fleet_variables/* ENABLED */.ez).length > 0));
-}
-async function describeManualEdit({ before: project, whyGenerated }, variables) {
-    const { source } = project;
-    const lines = (0,yaml_values/* toYaml */.fE)(variables).join('\n');
-    const generated = source.files.map(whyGenerated).find((why) => why !== null);
-    if (!generated)
-        return `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${lines}`;
-    const advice = (await (0,group_all/* findGroupVarsSharing */.JW)(project)) === 'cluster'
-        ? 'Another inventory shares the same group_vars. Give each inventory a directory of its own, or delete the one that you do not use. Or set these variables for this cluster'
-        : `Set these variables in ${(0,group_all/* groupVarsOf */.pt)(project)} or whatever writes it`;
-    return `${generated} Nothing was written. ${advice}, and run init again:\n${lines}`;
-}
-async function refuseNewSecrets({ files, source, inventory, checkout }) {
-    for (const dump of await (0,dumps/* findDumps */.F)(files, source)) {
-        const [secrets] = (0,export_warnings/* describeSecretsInDump */.sB)(dump.file, inventory);
-        if (secrets !== undefined && checkout.uncommitted().has(dump.file))
-            throw new errors/* UserError */.yo(`Nothing was written. Do not commit ${dump.file}, which holds secrets. ${(0,export_warnings/* adviseReplacingDump */.MU)(dump)}`);
-    }
-}
-function rolloutVariables(project) {
-    const hosts = (0,fleet_fleet/* allHosts */.FD)(project.fleet);
-    if (!hosts.some(({ runtime }) => runtime === 'compose'))
-        return {};
-    if (!project.fleet.clusters.every((cluster) => willRollOut(project, cluster)))
-        return {};
-    const variables = {};
-    if (!declaresRollout(project))
-        variables[fleet_variables/* ROLLOUT */.Of] = true;
-    const isEveryClusterManaged = clustersLeftOff(project).length === 0 && disablingVariables(project).length === 0;
-    if (isEveryClusterManaged && (0,collection_settings/* wouldOwnSansHelp */.Sv)(hosts))
-        variables[collection_settings/* TLS_SANS */.Iv] = [collection_settings/* OWN_ADDRESS */.GO];
-    return variables;
-}
-function declaresRollout(project) {
-    return (0,fleet_fleet/* allHosts */.FD)(project.fleet).some(({ sources }) => sources.has(fleet_variables/* ROLLOUT */.Of));
-}
-function willRollOut(project, { settings }) {
-    return settings?.rollsOut === true || !declaresRollout(project);
-}
-function lacksComposeFiles(host) {
-    return (0,collection_override/* losesOverride */.Z4)(host) && !host.sources.has(collection_override/* COMPOSE_FILES */.Zz);
-}
-function clustersLeftOff({ fleet: { clusters }, inventory }) {
-    if (!clusters.some(({ isEnabled }) => isEnabled))
-        return [];
-    return clusters
-        .filter(({ isEnabled, servers: [host = ''] }) => !isEnabled && inventory.valuesOf(host, fleet_variables/* ENABLED */.ez).length === 0)
-        .map(({ name }) => name);
-}
-function disablingVariables({ fleet, inventory }) {
-    const names = [fleet_variables/* ENABLED */.ez, deprecated/* DEPRECATED_NAMES */.dn.get(fleet_variables/* ENABLED */.ez) ?? fleet_variables/* ENABLED */.ez];
-    return fleet.clusters.flatMap(({ isEnabled, servers: [host = ''] }) => isEnabled ? [] : names.flatMap((name) => inventory.valuesOf(host, name).slice(0, 1)));
-}
-async function keepsTopology(project, { files }, withJoinUrls) {
-    const inputs = (0,inventory_editor_project/* withoutGroupOptions */.o9)(project.inputs);
-    const { fleet, inventory } = await (0,read_fleet/* readFleet */.p)(files, inputs, null);
-    return (inventory !== null &&
-        (0,inventory_editor_project/* topologyOf */.dA)(fleet, withJoinUrls) === (0,inventory_editor_project/* topologyOf */.dA)(project.fleet, withJoinUrls) &&
-        proposePins(inventory, inputs).kind === 'pinned' &&
-        disablingVariables({ ...project, fleet, inventory }).length === disablingVariables(project).length);
 }
 
 ;// CONCATENATED MODULE: ./lib/workstation/init/inventory/second-init.js
@@ -1128,11 +1006,158 @@ function rejectStaleWorkflow({ checkout }, { inventory }) {
     throw new errors/* UserError */.yo(`${WORKFLOW_PATH} would still apply ${inventory}. Nothing was written. Move that file away, and run this init again.`);
 }
 
+// EXTERNAL MODULE: ./lib/core/fleet/deprecated.js
+var deprecated = __webpack_require__(69399);
+;// CONCATENATED MODULE: ./lib/workstation/init/inventory/disabled-clusters.js
+
+
+function clustersLeftOff({ fleet: { clusters }, inventory }) {
+    if (!clusters.some(({ isEnabled }) => isEnabled))
+        return [];
+    return clusters
+        .filter(({ isEnabled, servers: [host = ''] }) => !isEnabled && inventory.valuesOf(host, fleet_variables/* ENABLED */.ez).length === 0)
+        .map(({ name }) => name);
+}
+function disablingVariables({ fleet, inventory }) {
+    const names = [fleet_variables/* ENABLED */.ez, deprecated/* DEPRECATED_NAMES */.dn.get(fleet_variables/* ENABLED */.ez) ?? fleet_variables/* ENABLED */.ez];
+    return fleet.clusters.flatMap(({ isEnabled, servers: [host = ''] }) => isEnabled ? [] : names.flatMap((name) => inventory.valuesOf(host, name).slice(0, 1)));
+}
+
+// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/export-warnings.js
+var export_warnings = __webpack_require__(51270);
+// EXTERNAL MODULE: ./lib/core/inventory/dumps.js
+var dumps = __webpack_require__(10967);
+;// CONCATENATED MODULE: ./lib/workstation/init/inventory/secrets-in-dump.js
+
+
+
+async function refuseNewSecrets({ files, source, inventory, checkout }) {
+    for (const dump of await (0,dumps/* findDumps */.F)(files, source)) {
+        const [secrets] = (0,export_warnings/* describeSecretsInDump */.sB)(dump.file, inventory);
+        if (secrets !== undefined && checkout.uncommitted().has(dump.file))
+            throw new errors/* UserError */.yo(`Nothing was written. Do not commit ${dump.file}, which holds secrets. ${(0,export_warnings/* adviseReplacingDump */.MU)(dump)}`);
+    }
+}
+
+;// CONCATENATED MODULE: ./lib/workstation/init/inventory/variables.js
+
+
+
+
+
+
+
+
+
+function chooseVariables(project, leftOut, endpoint) {
+    const pins = proposePins(project.inventory, project.inputs, leftOut);
+    if (pins.kind === 'impossible')
+        throw new errors/* UserError */.yo(`${pins.reason} Nothing was written.`);
+    const variables = {};
+    if (!hasChosenWhatToEnable(project))
+        variables[fleet_variables/* ENABLED */.ez] = true;
+    if (pins.kind === 'proposed')
+        variables[fleet_variables/* PINS */.$x] = pins.value;
+    const composeHost = (0,fleet_fleet/* allHosts */.FD)(project.fleet).find(lacksComposeFiles);
+    if (composeHost !== undefined)
+        variables[collection_override/* COMPOSE_FILES */.Zz] = (0,collection_override/* composeFilesTemplate */.ct)(composeHost);
+    Object.assign(variables, rolloutVariables(project));
+    if (endpoint !== null)
+        variables[ENDPOINT] = endpoint;
+    return variables;
+}
+function hasChosenWhatToEnable(project) {
+    const { inventory, fleet } = project;
+    return ((0,deprecated/* usesDeprecatedController */.aA)(inventory) ||
+        clustersLeftOff(project).length > 0 ||
+        (0,fleet_fleet/* allHosts */.FD)(fleet).every(({ name }) => inventory.valuesOf(name, fleet_variables/* ENABLED */.ez).length > 0));
+}
+function rolloutVariables(project) {
+    const hosts = (0,fleet_fleet/* allHosts */.FD)(project.fleet);
+    if (!hosts.some(({ runtime }) => runtime === 'compose'))
+        return {};
+    if (!project.fleet.clusters.every((cluster) => willRollOut(project, cluster)))
+        return {};
+    const variables = {};
+    if (!declaresRollout(project))
+        variables[fleet_variables/* ROLLOUT */.Of] = true;
+    const isEveryClusterManaged = clustersLeftOff(project).length === 0 && disablingVariables(project).length === 0;
+    if (isEveryClusterManaged && (0,collection_settings/* wouldOwnSansHelp */.Sv)(hosts))
+        variables[collection_settings/* TLS_SANS */.Iv] = [collection_settings/* OWN_ADDRESS */.GO];
+    return variables;
+}
+function declaresRollout(project) {
+    return (0,fleet_fleet/* allHosts */.FD)(project.fleet).some(({ sources }) => sources.has(fleet_variables/* ROLLOUT */.Of));
+}
+function willRollOut(project, { settings }) {
+    return settings?.rollsOut === true || !declaresRollout(project);
+}
+function lacksComposeFiles(host) {
+    return (0,collection_override/* losesOverride */.Z4)(host) && !host.sources.has(collection_override/* COMPOSE_FILES */.Zz);
+}
+
+;// CONCATENATED MODULE: ./lib/workstation/init/inventory/variables-edit.js
+
+
+
+
+
+
+
+
+
+
+
+
+async function planVariables(project, leftOut = [], endpoint = null) {
+    await refuseNewSecrets(project);
+    const variables = chooseVariables(project, leftOut, endpoint);
+    if (Object.keys(variables).length === 0)
+        return null;
+    const draft = await inventory_editor_draft/* Draft */.K.open(project);
+    if (fleet_variables/* PINS */.$x in variables)
+        await removePins(draft);
+    const keepsJoinUrls = endpoint === null;
+    const isSet = await (0,group_all/* setForAll */.Vq)(draft, variables, (edited) => keepsTopology(project, edited, keepsJoinUrls));
+    if (!isSet || draft.edits.length > 1)
+        throw new errors/* UserError */.yo(await describeManualEdit(draft, variables));
+    return draft.edits[0] ?? null;
+}
+async function removePins(draft) {
+    const host = (0,fleet_fleet/* allHosts */.FD)(draft.before.fleet)[0]?.name ?? '';
+    const [pins] = draft.before.inventory.valuesOf(host, fleet_variables/* PINS */.$x);
+    if (pins === undefined)
+        return;
+    await draft.remove(host, pins);
+    if (draft.dropsComment)
+        throw new errors/* UserError */.yo(`Replacing ${fleet_variables/* PINS */.$x} in ${pins.file} would delete your comments in it. Move them above the variable, and run this init again. Nothing was written.`);
+}
+async function describeManualEdit({ before: project, whyGenerated }, variables) {
+    const { source } = project;
+    const lines = (0,yaml_values/* toYaml */.fE)(variables).join('\n');
+    const generated = source.files.map(whyGenerated).find((why) => why !== null);
+    if (!generated)
+        return `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${lines}`;
+    const advice = (await (0,group_all/* findGroupVarsSharing */.JW)(project)) === 'cluster'
+        ? 'Another inventory shares the same group_vars. Give each inventory a directory of its own, or delete the one that you do not use. Or set these variables for this cluster'
+        : `Set these variables in ${(0,group_all/* groupVarsOf */.pt)(project)} or whatever writes it`;
+    return `${generated} Nothing was written. ${advice}, and run init again:\n${lines}`;
+}
+async function keepsTopology(project, { files }, withJoinUrls) {
+    const inputs = (0,inventory_editor_project/* withoutGroupOptions */.o9)(project.inputs);
+    const { fleet, inventory } = await (0,read_fleet/* readFleet */.p)(files, inputs, null);
+    return (inventory !== null &&
+        (0,inventory_editor_project/* topologyOf */.dA)(fleet, withJoinUrls) === (0,inventory_editor_project/* topologyOf */.dA)(project.fleet, withJoinUrls) &&
+        proposePins(inventory, inputs).kind === 'pinned' &&
+        disablingVariables({ ...project, fleet, inventory }).length === disablingVariables(project).length);
+}
+
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-headscale.js
 var collection_headscale = __webpack_require__(37955);
 ;// CONCATENATED MODULE: ./lib/workstation/init/next-steps/common-steps.js
+
 
 
 

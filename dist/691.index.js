@@ -1283,6 +1283,7 @@ function describeSideEffects({ moved }) {
 /* harmony export */   jA: () => (/* binding */ LOST_HOSTS),
 /* harmony export */   jF: () => (/* binding */ VERSION_VARIABLES),
 /* harmony export */   m: () => (/* binding */ isKnownVariable),
+/* harmony export */   nq: () => (/* binding */ COMPOSE_PROJECT_VARIABLES),
 /* harmony export */   p5: () => (/* binding */ joinVariablesOf),
 /* harmony export */   pQ: () => (/* binding */ isFreeForm),
 /* harmony export */   vz: () => (/* binding */ sourceOf)
@@ -1303,6 +1304,14 @@ const LOST_HOSTS = 'fleet_role_lost_hosts';
 const PINS = 'fleet_role_clusters';
 const PREVIOUS_NAME = 'fleet_role_previous_name';
 const ROLE_SOURCE = 'the group';
+const COMPOSE_PROJECT_VARIABLES = [
+    'dir',
+    'compose_project',
+    'compose_files',
+    'container_name',
+    'agent_container_name',
+    'docker_context',
+];
 const COLLECTION_VARIABLES = [
     'group',
     'role_controller',
@@ -1319,12 +1328,7 @@ const COLLECTION_VARIABLES = [
     'node_address',
     'voter_eligible',
     'voter_pinned',
-    'dir',
-    'compose_project',
-    'compose_files',
-    'container_name',
-    'agent_container_name',
-    'docker_context',
+    ...COMPOSE_PROJECT_VARIABLES,
 ];
 const PASSWORD_VARIABLES = [
     'ansible_sudo_pass',

@@ -8641,16 +8641,7 @@ function findRenameEdit(before, host) {
 function hasSameJoinUrl({ joinUrl: one }, { joinUrl: other }) {
     return one === other || (one !== null && other !== null && (0,join_urls/* sameJoinUrl */.aU)(one, other));
 }
-const ACCESS_VARIABLES = [
-    ...fleet_variables/* CONNECTION_VARIABLES */.TO,
-    'node_mode',
-    'dir',
-    'compose_project',
-    'compose_files',
-    'container_name',
-    'agent_container_name',
-    'docker_context',
-];
+const ACCESS_VARIABLES = [...fleet_variables/* CONNECTION_VARIABLES */.TO, 'node_mode', ...fleet_variables/* COMPOSE_PROJECT_VARIABLES */.nq];
 function hasSameAccess(a, b) {
     const from = a.connection;
     const to = b.connection;
@@ -11662,6 +11653,7 @@ function droppedOverrideWarnings(declared) {
 /* harmony export */   GO: () => (/* binding */ OWN_ADDRESS),
 /* harmony export */   Iv: () => (/* binding */ TLS_SANS),
 /* harmony export */   Sv: () => (/* binding */ wouldOwnSansHelp),
+/* harmony export */   V2: () => (/* binding */ DOMAIN),
 /* harmony export */   uU: () => (/* binding */ urlForContainer),
 /* harmony export */   zY: () => (/* binding */ serverUrlInEnv)
 /* harmony export */ });
@@ -17631,6 +17623,7 @@ function planEtcdMigration(host) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   BL: () => (/* binding */ FINISHED),
 /* harmony export */   OH: () => (/* binding */ NO_STEPS),
 /* harmony export */   PM: () => (/* binding */ step),
 /* harmony export */   ds: () => (/* binding */ stop),
@@ -17650,6 +17643,7 @@ function refuseHost(refused) {
 function step(host, action, why = host.reasonForSteps) {
     return { host: host.name, why, ...action };
 }
+const FINISHED = { steps: [], refused: [] };
 function runSteps(steps) {
     return { steps, refused: [] };
 }
@@ -19823,7 +19817,6 @@ function checkPreserved(facts, host, record) {
 
 
 const WHY = 'A drain was requested.';
-const FINISHED = { steps: [], refused: [] };
 function planDrain(facts, host) {
     const blockers = nodeOperationBlockers(facts);
     if (blockers.length > 0)
@@ -19836,7 +19829,7 @@ function planDrain(facts, host) {
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
     if (host.isTakenOut && host.did('take-out'))
-        return FINISHED;
+        return host_plan/* FINISHED */.BL;
     if (host.node === null)
         return (0,host_plan/* stop */.ds)((0,end_state/* checkHostEndStates */.am)(facts, [host]));
     return planTakeOut(facts, host, isBrokenAgent);
@@ -20193,7 +20186,6 @@ var quoting = __webpack_require__(19692);
 
 
 const uncordon_WHY = 'An uncordon was requested.';
-const SUCCESS = { steps: [], refused: [] };
 function planUncordon(facts, host) {
     const blockers = checkBeforeAnyStep(facts, host);
     if (blockers.length > 0)
@@ -20271,10 +20263,10 @@ function finishOrRefuse(facts, host) {
         return (0,host_plan/* stop */.ds)(unhealthy);
     const isCordoned = host.node?.unschedulable === true;
     if (!isCordoned)
-        return SUCCESS;
+        return host_plan/* FINISHED */.BL;
     const hasCompletedLastStage = host.did('await-workloads');
     if (hasCompletedLastStage)
-        return SUCCESS;
+        return host_plan/* FINISHED */.BL;
     const message = `${host.name} has a cordon that is not fleet-role's. If no other tool needs it, run ${(0,quoting/* quoteWords */.AD)('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`;
     return (0,host_plan/* stop */.ds)((0,node_restart_checks/* refuse */.TR)('foreign-cordon', host, message));
 }
@@ -28798,17 +28790,18 @@ function renderRow(cells, widths) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   k: () => (/* binding */ groupFindings)
 /* harmony export */ });
-/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64887);
-/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(85881);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
+/* harmony import */ var _core_fleet_discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(99432);
+/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(64887);
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85881);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63412);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
 
 
 
 
 
-const NO_LOCATION = { file: null, line: null };
+
 function groupFindings(findings, cluster) {
     const addresses = new Map(cluster.hosts.map(({ name, connection }) => [name, connection.host]));
     const withoutDuplicates = new Map(findings.map((each) => [`${each.code} ${formatMessage(each)}`, each])).values();
@@ -28820,7 +28813,7 @@ function computeCauseKey(finding, addresses) {
     const [host] = hosts;
     if (host === undefined || hosts.length > 1)
         return JSON.stringify([code, message, file, line]);
-    return JSON.stringify([code, (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .withoutNames */ .Fw)(message, [host, addresses.get(host) ?? host])]);
+    return JSON.stringify([code, (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutNames */ .Fw)(message, [host, addresses.get(host) ?? host])]);
 }
 function buildItem(group) {
     const [first, ...others] = group;
@@ -28833,18 +28826,18 @@ function buildItem(group) {
         item = { ...item, remedy };
     if (others.length > 0) {
         const hosts = [...new Set(others.map(formatHostAndLocation))];
-        return { ...item, text: `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .sentence */ .em)(item.text)} The same applies to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts, hosts.length)}.` };
+        return { ...item, text: `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .sentence */ .em)(item.text)} The same applies to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts, hosts.length)}.` };
     }
-    if (advice && (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .hasCommands */ .$H)(advice))
-        return { ...item, lead: advice.text, commands: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .formatActionCommands */ ._5)(advice.shown) };
+    if (advice && (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .hasCommands */ .$H)(advice))
+        return { ...item, lead: advice.text, commands: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .formatActionCommands */ ._5)(advice.shown) };
     return item;
 }
 function formatMessage(finding) {
-    return (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .withLocation */ .w4)({ ...NO_LOCATION, ...finding });
+    return (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_4__/* .withLocation */ .w4)({ ..._core_fleet_discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_LOCATION */ .Yj, ...finding });
 }
 function formatHostAndLocation(finding) {
-    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(finding.hosts);
-    const location = (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .locationOf */ .hD)({ ...NO_LOCATION, ...finding });
+    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(finding.hosts);
+    const location = (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_4__/* .locationOf */ .hD)({ ..._core_fleet_discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_LOCATION */ .Yj, ...finding });
     return location === null ? hosts : `${hosts} (${location})`;
 }
 
@@ -38150,9 +38143,8 @@ async function checkPublishedPorts({ host, connection }, project, role) {
     const definition = project.definitions[role];
     if (!definition?.publishesPorts)
         return [];
-    const script = projectPreamble(host) +
-        loadServiceScript(definition.service) +
-        (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/published-ports.sh');
+    const preamble = projectPreamble(host) + loadServiceScript(definition.service);
+    const script = preamble + (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/published-ports.sh');
     const [json = '', ...users] = (await run(connection, script)).split('\n');
     const ports = JSON.parse(/\[.*]/.exec(json)?.[0] ?? '[]');
     return ports.flatMap((port) => {
@@ -42069,12 +42061,8 @@ const UNPACKED_RATIO = 4;
 const HASH_SECONDS = 300;
 const UPLOAD_SECONDS = 1800;
 function functionScript({ program }, version, ...words) {
-    const functions = (0,remote_script/* remoteScript */.m)('adapters/hosts/systemd/upgrade-binary.sh', {
-        EXEC_START: program,
-        VERSION: version,
-        UPLOADS,
-    });
-    return `${functions}${words.map(quoting/* quote */.hD).join(' ')}`;
+    const constants = { EXEC_START: program, VERSION: version, UPLOADS };
+    return (0,remote_script/* remoteScript */.m)('adapters/hosts/systemd/upgrade-binary.sh', constants) + words.map(quoting/* quote */.hD).join(' ');
 }
 function callFunction(installation, version, ...words) {
     return run(installation.connection, functionScript(installation, version, ...words), [], HASH_SECONDS);
@@ -45473,23 +45461,25 @@ function unclearWarning({ name, discoverySummary }, { file, line, hosts }) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/diff/playbook-effects.js
 var playbook_effects = __webpack_require__(96372);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
+var collection_settings = __webpack_require__(1610);
 // EXTERNAL MODULE: ./lib/core/fleet/topology/playbook-checks/rejection.js
 var rejection = __webpack_require__(74695);
 ;// CONCATENATED MODULE: ./lib/core/fleet/diff/playbook-rejections.js
 
 
 
-const DOMAIN = `${variables/* PREFIX */.H3}tailnet_domain`;
+
 const STANDBY = `${variables/* PREFIX */.H3}headscale_standby_host`;
 function nativeHostsWithoutDomain({ before, after, kept, inventory }) {
-    const lacksDomain = ({ name, runtime, sources }) => runtime === 'native' && !sources.has(variables/* ROLE_SOURCE */.Zh) && !inventory.valuesOf(name, DOMAIN)[0]?.written;
+    const lacksDomain = ({ name, runtime, sources }) => runtime === 'native' && !sources.has(variables/* ROLE_SOURCE */.Zh) && !inventory.valuesOf(name, collection_settings/* DOMAIN */.V2)[0]?.written;
     const existing = new Set(kept.map(({ host }) => host));
     const added = after.hosts.filter((host) => !existing.has(host) && lacksDomain(host));
-    const worksWithout = before.hosts.some(({ runtime, sources }) => runtime === 'native' && !sources.has(DOMAIN));
+    const worksWithout = before.hosts.some(({ runtime, sources }) => runtime === 'native' && !sources.has(collection_settings/* DOMAIN */.V2));
     if (added[0] === undefined || worksWithout)
         return [];
     const hosts = added.map(({ name }) => name);
-    const fix = `Set ${DOMAIN} for ${(0,lists/* listNames */.Zv)(hosts)} to the domain of the cluster's tailnet`;
+    const fix = `Set ${collection_settings/* DOMAIN */.V2} for ${(0,lists/* listNames */.Zv)(hosts)} to the domain of the cluster's tailnet`;
     return [(0,rejection/* rejection */.cz)(added[0].location, hosts, "a systemd host needs the tailnet's domain", fix)];
 }
 function removedHeadscaleHosts({ after, removed, inventory }) {
@@ -49912,7 +49902,8 @@ async function runOperatorCommand(command, directory, request, io) {
     const interrupted = (0,step_result/* failed */.g)('The command was stopped, because the run was cancelled or lost the cluster lock.');
     if (signal.aborted)
         return interrupted;
-    const child = (0,external_node_child_process_.spawn)('/bin/sh', ['-c', (0,assets/* asset */.LY)('engine/commands/maintenance/restart-operator-command.sh'), 'sh', command], {
+    const script = (0,assets/* asset */.LY)('engine/commands/maintenance/restart-operator-command.sh');
+    const child = (0,external_node_child_process_.spawn)('/bin/sh', ['-c', script, 'sh', command], {
         cwd: directory,
         detached: true,
         stdio: ['ignore', 'pipe', 'ignore', 'pipe'],

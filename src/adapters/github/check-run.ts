@@ -5,7 +5,7 @@ import { memoizeByText } from '#core/state/memoize.js';
 import { completeCheckRun, type OpenCheckRun } from './abandoned-check-run.js';
 import { describeApiError, isDenied } from './api-errors.js';
 import type { GitHub } from './client.js';
-import { listMarkedRuns, type MarkedRun } from './lost-runs.js';
+import { type CheckRunSeries, listMarkedRuns, type MarkedRun } from './lost-runs.js';
 
 /** The content of a check run, already truncated to GitHub's limits. */
 export interface CheckRunOutput {
@@ -20,11 +20,7 @@ export interface CheckRunOutput {
 /** GitHub's limit. Annotations from later requests are appended. */
 const ANNOTATIONS_PER_REQUEST = 50;
 
-interface CheckRunTarget {
-  readonly owner: string;
-  readonly repo: string;
-  readonly name: string;
-  readonly headSha: string;
+interface CheckRunTarget extends Omit<CheckRunSeries, 'appId'> {
   readonly externalId?: string;
   /** The workflow run's page. */
   readonly detailsUrl: string | null;

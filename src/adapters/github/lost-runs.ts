@@ -13,7 +13,7 @@ import type { GitHub } from './client.js';
 import { shortHash } from './hashes.js';
 
 /** The check runs of one name, commit and GitHub App. */
-interface CheckRunSeries {
+export interface CheckRunSeries {
   readonly owner: string;
   readonly repo: string;
   readonly name: string;

@@ -28,8 +28,6 @@ import { recordBaseline } from './pods/baseline.js';
 import { findOwnNodes, observeWorkloads } from './pods/workloads.js';
 import { probeCluster } from './preflight.js';
 
-export type { AcquireResult, ClusterLock } from './lock/cluster-lock.js';
-
 /** One cluster's API, accessed with kubectl on its servers. Remote failures are returned, never thrown. */
 export interface ClusterApi {
   /** Reads the cluster identity, etcd members, readiness, Nodes and last-applied record, or only `topics`. */

@@ -32,6 +32,16 @@ export const PREVIOUS_NAME = 'fleet_role_previous_name';
 /** The key in `Host.sources` for the group that sets the role. It is not a variable name. */
 export const ROLE_SOURCE = 'the group';
 
+/** The collection variables that say where a host's Compose project is, without the prefix. */
+export const COMPOSE_PROJECT_VARIABLES = [
+  'dir',
+  'compose_project',
+  'compose_files',
+  'container_name',
+  'agent_container_name',
+  'docker_context',
+];
+
 /** The collection variables that fleet-role reads, without the prefix. */
 export const COLLECTION_VARIABLES = [
   'group',
@@ -49,12 +59,7 @@ export const COLLECTION_VARIABLES = [
   'node_address',
   'voter_eligible',
   'voter_pinned',
-  'dir',
-  'compose_project',
-  'compose_files',
-  'container_name',
-  'agent_container_name',
-  'docker_context',
+  ...COMPOSE_PROJECT_VARIABLES,
 ];
 
 /** The names of the sudo password, highest precedence first. */

@@ -2,7 +2,7 @@ import { checkHostEndStates } from '#core/diagnosis/views/end-state.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
-import { batch, type NextSteps, stop } from './host-plan.js';
+import { batch, FINISHED, type NextSteps, stop } from './host-plan.js';
 import { nodeOperationBlockers } from './restart/maintenance/checks.js';
 import { describeUnfinished } from './restart/maintenance/unfinished.js';
 import { beginRestart, recordNode } from './restart/node-restart.js';
@@ -21,9 +21,6 @@ import { checkBeforeRestart, checkRestartable } from './restart/node-restart-che
 //   3. No step remains, and the command succeeds.
 
 const WHY = 'A drain was requested.';
-
-/** An answer without steps or refusals ends the run successfully. */
-const FINISHED: NextSteps = { steps: [], refused: [] };
 
 export function planDrain(facts: Facts, host: HostFacts): NextSteps {
   const blockers = nodeOperationBlockers(facts);

@@ -32,6 +32,9 @@ export interface NextSteps {
   readonly refused: readonly Refusal[];
 }
 
+/** An answer with neither steps nor refusals ends the run successfully. */
+export const FINISHED: NextSteps = { steps: [], refused: [] };
+
 export function runSteps(steps: readonly Step[]): NextSteps {
   return { steps, refused: [] };
 }

@@ -8,7 +8,7 @@ import { quoteWords } from '#core/text/quoting.js';
 import { findAgentRepairReason } from './apply/agent-repairs.js';
 import { planFileUpdates } from './apply/file-updates.js';
 import { planHost } from './apply/host-steps.js';
-import { batch, type NextSteps, runSteps, stop } from './host-plan.js';
+import { batch, FINISHED, type NextSteps, runSteps, stop } from './host-plan.js';
 import { nodeOperationBlockers } from './restart/maintenance/checks.js';
 import { describeUnfinished } from './restart/maintenance/unfinished.js';
 import { type RestartAction, verifyRestart } from './restart/node-restart.js';
@@ -34,9 +34,6 @@ import { accessBlocker, hostBlocker, identityBlocker } from './rules/host-blocke
 // empty disk, and fail its verification. Without the mark, `fleet-role rejoin` can repair it, and then uncordons it.
 
 const WHY = 'An uncordon was requested.';
-
-/** An answer with neither steps nor refusals ends the command successfully. */
-const SUCCESS: NextSteps = { steps: [], refused: [] };
 
 export function planUncordon(facts: Facts, host: HostFacts): NextSteps {
   const blockers = checkBeforeAnyStep(facts, host);
@@ -135,12 +132,12 @@ function finishOrRefuse(facts: Facts, host: HostFacts): NextSteps {
   const unhealthy = checkHostEndStates(facts, [host]);
   if (unhealthy.length > 0) return stop(unhealthy);
   const isCordoned = host.node?.unschedulable === true;
-  if (!isCordoned) return SUCCESS;
+  if (!isCordoned) return FINISHED;
 
   // The remaining cordon is that of a person or another tool, and fleet-role never lifts such a cordon. The command
   // still succeeds if this run has undone a `fleet-role drain`. Stage 5 ends with the step `await-workloads`.
   const hasCompletedLastStage = host.did('await-workloads');
-  if (hasCompletedLastStage) return SUCCESS;
+  if (hasCompletedLastStage) return FINISHED;
   // Otherwise the command has had no effect, so it tells the operator why.
   const message = `${host.name} has a cordon that is not fleet-role's. If no other tool needs it, run ${quoteWords('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`;
   return stop(refuse('foreign-cordon', host, message));

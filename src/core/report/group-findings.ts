@@ -5,8 +5,9 @@
 //   n2 is unreachable.   →   n1 is unreachable. The same applies to n2 and n3.
 //   n3 is unreachable.
 
+import { NO_LOCATION } from '#core/fleet/discovery/discovered-cluster.js';
 import type { Cluster } from '#core/fleet/fleet.js';
-import { locationOf, type Problem, type SourceLocation, withLocation, withoutNames } from '#core/messages/problem.js';
+import { locationOf, type Problem, withLocation, withoutNames } from '#core/messages/problem.js';
 import { hasCommands } from '#core/operations/advice.js';
 import type { Notice } from '#core/operations/refusal.js';
 import { formatActionCommands } from '#core/operations/remedy.js';
@@ -18,8 +19,6 @@ import type { Item } from './block.js';
 interface Finding extends Notice, Partial<Pick<Problem, 'file' | 'line' | 'namesFile'>> {
   readonly code: string;
 }
-
-const NO_LOCATION: SourceLocation = { file: null, line: null };
 
 /** Returns one item per cause. */
 export function groupFindings(findings: readonly Finding[], cluster: Cluster): readonly Item[] {

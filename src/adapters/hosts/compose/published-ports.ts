@@ -28,10 +28,8 @@ export async function checkPublishedPorts(
 ): Promise<readonly ConfigProblem[]> {
   const definition = project.definitions[role];
   if (!definition?.publishesPorts) return [];
-  const script =
-    projectPreamble(host) +
-    loadServiceScript(definition.service) +
-    remoteScript('adapters/hosts/compose/published-ports.sh');
+  const preamble = projectPreamble(host) + loadServiceScript(definition.service);
+  const script = preamble + remoteScript('adapters/hosts/compose/published-ports.sh');
   const [json = '', ...users] = (await run(connection, script)).split('\n');
   const ports: readonly PublishedPort[] = JSON.parse(/\[.*]/.exec(json)?.[0] ?? '[]');
   return ports.flatMap((port) => {

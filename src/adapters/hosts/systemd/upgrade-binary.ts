@@ -38,12 +38,8 @@ const UPLOAD_SECONDS = 1800;
 
 /** Calls one function of upgrade-binary.sh. `words` are its name and its arguments. */
 function functionScript({ program }: Installation, version: string, ...words: readonly string[]): string {
-  const functions = remoteScript('adapters/hosts/systemd/upgrade-binary.sh', {
-    EXEC_START: program,
-    VERSION: version,
-    UPLOADS,
-  });
-  return `${functions}${words.map(quote).join(' ')}`;
+  const constants = { EXEC_START: program, VERSION: version, UPLOADS };
+  return remoteScript('adapters/hosts/systemd/upgrade-binary.sh', constants) + words.map(quote).join(' ');
 }
 
 function callFunction(installation: Installation, version: string, ...words: readonly string[]): Promise<string> {

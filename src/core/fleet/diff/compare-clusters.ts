@@ -7,7 +7,7 @@ import { hasNewSshAddress } from '../addresses.js';
 import type { Cluster, Host } from '../fleet.js';
 import { formatJoinUrl, sameJoinUrl } from '../join-urls.js';
 import { inlineTokenWarnings } from '../tools/token.js';
-import { CONNECTION_VARIABLES, ENABLED } from '../variables.js';
+import { COMPOSE_PROJECT_VARIABLES, CONNECTION_VARIABLES, ENABLED } from '../variables.js';
 import { CauseFinder, causeAtHost, describeRoleReason, nameRemovedHost } from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
 import { type HostPairs, keepsNodeName, pairHosts, removedHosts } from './host-pairs.js';
@@ -166,16 +166,7 @@ function hasSameJoinUrl({ joinUrl: one }: Host, { joinUrl: other }: Host): boole
   return one === other || (one !== null && other !== null && sameJoinUrl(one, other));
 }
 
-const ACCESS_VARIABLES = [
-  ...CONNECTION_VARIABLES,
-  'node_mode',
-  'dir',
-  'compose_project',
-  'compose_files',
-  'container_name',
-  'agent_container_name',
-  'docker_context',
-];
+const ACCESS_VARIABLES = [...CONNECTION_VARIABLES, 'node_mode', ...COMPOSE_PROJECT_VARIABLES];
 
 /**
  * Whether both hosts have the same connection and the same place of installation. It compares field by field, because

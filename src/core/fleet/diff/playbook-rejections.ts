@@ -1,13 +1,13 @@
 import type { Warning } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
 import type { Host } from '../fleet.js';
+import { DOMAIN } from '../tools/collection-settings.js';
 import { formatAssignment, rejection } from '../topology/playbook-checks/rejection.js';
 import { PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Edit } from './edit.js';
 
 // Assertions of the exadev.github_runner playbook that an added or a removed host fails.
 
-const DOMAIN = `${PREFIX}tailnet_domain`;
 const STANDBY = `${PREFIX}headscale_standby_host`;
 
 /**

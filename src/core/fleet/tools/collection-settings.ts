@@ -6,7 +6,7 @@ import { isCollectionComposeHost } from './collection-override.js';
 // recreates a container whose variables have changed, so each of them can make a move restart other nodes.
 
 export const TLS_SANS = `${PREFIX}tls_sans`;
-const DOMAIN = `${PREFIX}tailnet_domain`;
+export const DOMAIN = `${PREFIX}tailnet_domain`;
 
 /**
  * A template for the host's own address, derived as the collection's filter cluster_topology does. By default, the TLS

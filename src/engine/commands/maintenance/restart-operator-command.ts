@@ -35,16 +35,13 @@ export async function runOperatorCommand(
   const interrupted = failed('The command was stopped, because the run was cancelled or lost the cluster lock.');
   if (signal.aborted) return interrupted;
   // The script runs the command in a process group of its own, and ends that group when descriptor 3 is closed.
-  const child = spawn(
-    '/bin/sh',
-    ['-c', asset('engine/commands/maintenance/restart-operator-command.sh'), 'sh', command],
-    {
-      cwd: directory,
-      detached: true,
-      stdio: ['ignore', 'pipe', 'ignore', 'pipe'],
-      env: buildEnvironment(request, io),
-    },
-  );
+  const script = asset('engine/commands/maintenance/restart-operator-command.sh');
+  const child = spawn('/bin/sh', ['-c', script, 'sh', command], {
+    cwd: directory,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'ignore', 'pipe'],
+    env: buildEnvironment(request, io),
+  });
   const output = child.stdout as Readable;
   const lines = createInterface({ input: output });
   lines.on('line', (line) => io.logger.info(`      | ${redactSecrets(stripVTControlCharacters(line))}`));

@@ -1,4 +1,5 @@
-import type { ClusterApi, ClusterLock } from '#adapters/kubernetes/cluster.js';
+import type { ClusterApi } from '#adapters/kubernetes/cluster.js';
+import type { ClusterLock } from '#adapters/kubernetes/lock/cluster-lock.js';
 import type { Host } from '#core/fleet/fleet.js';
 import { OK, type StepResult } from '#core/operations/step-result.js';
 import type { RunOutcome } from './run-outcome.js';

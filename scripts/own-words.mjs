@@ -17,7 +17,12 @@ function stringsIn(node) {
   return Object.values(node).flatMap(stringsIn);
 }
 
-const words = globSync('src/**/*.ts', { exclude: SKIPPED })
+const files = globSync('src/**/*.ts');
+const missing = SKIPPED.find((path) => !files.includes(path));
+if (missing) throw new Error(`${missing} does not exist. Update SKIPPED in scripts/own-words.mjs.`);
+
+const words = files
+  .filter((path) => !SKIPPED.includes(path))
   .flatMap((path) => stringsIn(parseAst(readFileSync(path, 'utf8'), { lang: 'ts' })))
   .flatMap(
     (text) =>

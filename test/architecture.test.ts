@@ -1,10 +1,12 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { MODES } from '#core/operations/command-properties.js';
+import { SOURCE_FILES as files, importsOf } from './helpers/source-imports.js';
+import { ROOT } from './helpers/workstation.js';
 
-const SRC = fileURLToPath(new URL('../src', import.meta.url));
+const SRC = join(ROOT, 'src');
 
 /** The parts of src/ that have several modules. */
 const PARTS = {
@@ -26,28 +28,61 @@ const MODULES = [
   'index',
   'bundle',
 ];
-const PURE = modulesOf('core').filter((name) => !['core/messages', 'core/settings'].includes(name));
 
-const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
 const moduleOf = (path: string) => MODULES.find((name) => path.startsWith(`${name}/`) || path === `${name}.ts`) ?? '';
 const codeOf = (path: string) =>
   readFileSync(join(SRC, path), 'utf8')
     .replace(/^\s*\/\*[\s\S]*?\*\//gm, '')
     .replace(/(^|\s)\/\/.*$/gm, '$1');
-const importsOf = (path: string) =>
-  [...codeOf(path).matchAll(/\bfrom '([^']+)';|\bimport\([^')]*'([^']+)'/g)].map(([, name, lazy]) => name ?? lazy);
-const dependenciesOf = (path: string) =>
-  importsOf(path)
-    .filter((name) => /^[.#]/.test(name))
-    .map((name) => (name.startsWith('#') ? name.slice(1) : join(dirname(path), name)).replace(/\.js$/, '.ts'));
+
+/** Throws for a module without files, so that no check passes because a folder has been renamed. */
+function filesOf(module: string): readonly string[] {
+  const own = files.filter((path) => moduleOf(path) === module);
+  if (own.length === 0) throw new Error(`src/ has no module ${module}.`);
+  return own;
+}
+
+const coreFiles = modulesOf('core').flatMap(filesOf);
+const imports = files.flatMap(importsOf);
+const ownImports = imports.filter(({ target }) => target !== null);
+const importsByFile = Map.groupBy(ownImports, ({ path }) => path);
+const dependenciesOf = (path: string) => importsByFile.get(path)?.map(({ target }) => target) ?? [];
+const describeImport = ({ path, specifier }) => `${path} imports ${specifier}`;
+
+it('every file belongs to a module', () => {
+  expect(MODULES.flatMap(filesOf).sort()).toEqual(files);
+});
 
 it('each module imports only from lower layers', () => {
-  const violations = files.flatMap((path) => {
-    const layer = MODULES.indexOf(moduleOf(path));
-    const higher = dependenciesOf(path).filter((name) => MODULES.indexOf(moduleOf(name)) > layer);
-    return layer < 0 ? [path] : higher.map((name) => `${path} imports ${name}`);
-  });
-  expect(violations).toEqual([]);
+  const layerOf = (path: string) => MODULES.indexOf(moduleOf(path));
+  expect(ownImports.filter(({ path, target }) => layerOf(target) > layerOf(path)).map(describeImport)).toEqual([]);
+});
+
+it('an import is relative within a module, and a subpath import otherwise', () => {
+  const wrong = ownImports.filter(
+    ({ path, specifier, target }) => specifier.startsWith('.') !== (moduleOf(path) === moduleOf(target)),
+  );
+  expect(wrong.map(describeImport)).toEqual([]);
+});
+
+it('tests and scripts import the source by subpath', () => {
+  const others = globSync('{test,scripts}/**/*.{ts,mjs}', { cwd: ROOT });
+  const relative = /(?:from |import\(|mock\()'(?:\.\.\/)+src\//;
+  expect(others.filter((path) => relative.test(readFileSync(join(ROOT, path), 'utf8')))).toEqual([]);
+});
+
+it.each(Object.keys(PARTS))('each folder in test/%s has the name of a module', (part) => {
+  const folders = globSync(`${part}/*`, { cwd: join(ROOT, 'test') });
+  expect(folders).not.toEqual([]);
+  expect(folders.filter((folder) => !MODULES.includes(folder))).toEqual([]);
+});
+
+// Most of these files are read only when a host needs them, so a wrong path could otherwise fail in a run.
+it('every file that the source reads from the bundle exists', () => {
+  // Where the name is computed, this leaves its folder.
+  const paths = files.flatMap((path) => codeOf(path).match(/(?<=\b(?:asset|remoteScript)\(\s*['`])[\w./-]+/g) ?? []);
+  expect(paths).toContain('adapters/hosts/ssh/');
+  expect(paths.filter((path) => !existsSync(join(SRC, path)))).toEqual([]);
 });
 
 it('there are no import cycles, counting type imports', () => {
@@ -63,27 +98,26 @@ it('there are no import cycles, counting type imports', () => {
   expect(cycles).toEqual([]);
 });
 
-it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomness', (name) => {
+it.each(modulesOf('core'))('%s is pure: no GitHub package, Node.js module, clock or randomness', (name) => {
   const effects =
-    /\b(?:process\.|Date\.now|new Date\(\)|Math\.random|globalThis|performance\.now|setTimeout|(?<![#.])fetch\()/;
-  const impure = files.filter(
-    (path) =>
+    /\b(?:(?:process|console|crypto|performance)\.\w|Date\.now|new Date\(\)|Math\.random|globalThis|setTimeout|(?<![#.])fetch\()/;
+  const outside = imports.filter(
+    ({ path, specifier, target }) =>
       moduleOf(path) === name &&
-      (effects.test(codeOf(path)) ||
-        dependenciesOf(path).some((each) =>
-          ['adapters/hosts', 'adapters/kubernetes', 'adapters/os'].includes(moduleOf(each)),
-        ) ||
-        importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
+      (target === null ? isBuiltin(specifier) || /^@(?:actions|octokit)/.test(specifier) : !coreFiles.includes(target)),
   );
-  expect(impure).toEqual([]);
+  expect([...outside.map(describeImport), ...filesOf(name).filter((path) => effects.test(codeOf(path)))]).toEqual([]);
 });
 
-it('pure code and its imports have no mutable collection at module level', () => {
-  const reached = new Set(files.filter((path) => PURE.includes(moduleOf(path))));
-  for (const path of reached) for (const next of dependenciesOf(path)) reached.add(next);
+it('the only variables of the core at module level choose the wording of messages', () => {
+  const withVariables = coreFiles.filter((path) => /^(?:export )?let /m.test(codeOf(path)));
+  expect([...new Set(withVariables.map(moduleOf))]).toEqual(['core/messages']);
+});
+
+it('the core has no mutable collection at module level', () => {
   const collections = /^(?:export )?(?:const|let) (\w+)(?:: .*?)? =\s+(?:new (?:Weak)?(?:Map|Set)\b|[[{])/gm;
   const write = String.raw`\.(?:add|set|delete|clear|push|pop|shift|unshift|splice)\(|(?:\[.*\]|\.\w+) (?:\?\?|\+)?= `;
-  const mutable = [...reached].flatMap((path) => {
+  const mutable = coreFiles.flatMap((path) => {
     const code = codeOf(path);
     return [...code.matchAll(collections)]
       .filter(([, name]) => new RegExp(String.raw`\b${name}(?:${write})`).test(code))
@@ -107,12 +141,8 @@ it('only the front ends and the start of a command choose the wording of message
 });
 
 it('the CLI does not depend on the Action', () => {
-  expect(
-    files
-      .filter((path) => moduleOf(path) === 'cli')
-      .flatMap(dependenciesOf)
-      .map(moduleOf),
-  ).not.toContain('action');
+  const importers = ownImports.filter(({ target }) => moduleOf(target) === 'action').map(({ path }) => moduleOf(path));
+  expect([...new Set(importers)].sort()).toEqual(['action', 'bundle', 'index']);
 });
 
 it('only the table of commands tells modes apart', () => {
@@ -120,9 +150,7 @@ it('only the table of commands tells modes apart', () => {
   expect(files.filter((path) => comparison.test(codeOf(path)))).toEqual([]);
 });
 
-const clientFiles = files.filter((path) =>
-  ['adapters/hosts', 'adapters/kubernetes', 'engine/reconcile'].includes(moduleOf(path)),
-);
+const clientFiles = ['adapters/hosts', 'adapters/kubernetes', 'engine/reconcile'].flatMap(filesOf);
 
 it('hosts and clusters are polled only through waitFor', () => {
   // A loop is its first line and the lines that are indented further.
@@ -152,7 +180,7 @@ it('no module variable holds the state of a host or cluster', () => {
 it('no decision depends on the wording of a message', () => {
   const search =
     /\b(?:message|evidence|fix|cause|advice\.text|cause\.reason)\??\.(?:includes|startsWith|endsWith|indexOf|match|split)\(/;
-  const searching = files.filter((path) => PURE.includes(moduleOf(path)) && search.test(codeOf(path)));
+  const searching = coreFiles.filter((path) => search.test(codeOf(path)));
   expect(searching).toEqual([]);
 });
 

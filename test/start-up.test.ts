@@ -9,6 +9,7 @@ const TRACE = `import { registerHooks } from 'node:module';
 registerHooks({ load(url, context, next) { console.log(url); return next(url, context); } });`;
 
 const read = (file) => readFileSync(join(root, 'dist', file), 'utf8');
+const CHUNKS = globSync('*.js', { cwd: join(root, 'dist') }).map(read);
 /** The bundler marks the modules in a chunk with comments. */
 const packagesIn = (text) =>
   [...text.matchAll(/MODULE: .*node_modules\/((?:@[^/]+\/)?[^/]+)/g)].map(([, name]) => name);
@@ -30,13 +31,13 @@ test('the help loads no planner, and a plan in a terminal loads no HTTP client',
 test('the post step loads nothing that could run a command', async () => {
   const code = await codeLoadedBy('post.js');
   const functions = ['cleanUp', 'runAction', 'runCli', 'invoke', 'makePlan'];
-  expect(functions.filter((name) => code.includes(`function ${name}(`))).toEqual(['cleanUp']);
+  const definedIn = (text) => functions.filter((name) => text.includes(`function ${name}(`));
+  expect(definedIn(CHUNKS.join(''))).toEqual(functions);
+  expect(definedIn(code)).toEqual(['cleanUp']);
 });
 
 test('the bundle repeats no large module', () => {
-  const modules = globSync('**/*.js', { cwd: join(root, 'dist') }).flatMap((file) =>
-    read(file).split(/^(?=\/\*\*\*\/ \d+:$)/m),
-  );
+  const modules = CHUNKS.flatMap((text) => text.split(/^(?=\/\*\*\*\/ \d+:$)/m));
   const copies = Map.groupBy(modules, (text) => /^\/\*\*\*\/ (\d+):/.exec(text)?.[1] ?? text);
   const repeated = [...copies.values()].flatMap(([, ...others]) => others);
   expect(copies.size).toBeGreaterThan(100);
@@ -45,11 +46,7 @@ test('the bundle repeats no large module', () => {
 });
 
 test('the packages of every chunk have their licence in the bundle', () => {
-  const packages = new Set(
-    globSync('*.js', { cwd: join(root, 'dist') })
-      .map(read)
-      .flatMap(packagesIn),
-  );
+  const packages = new Set(CHUNKS.flatMap(packagesIn));
   const lines = read('licenses.txt').split('\n');
   expect(packages).toContain('@actions/core');
   expect([...packages].filter((name) => !lines.includes(name))).toEqual([]);

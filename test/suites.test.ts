@@ -34,7 +34,9 @@ test('the quick suite has tests in the folder of every module, and all tests of 
       paths.flatMap((path) => /^test\/((?:(?:core|adapters|engine|workstation)\/)?[^/]+)\//.exec(path)?.[1] ?? []),
     );
   expect([...foldersOf(ALL).difference(foldersOf(quick))]).toEqual(['model']);
-  expect(quick).toEqual(expect.arrayContaining(ALL.filter((path) => path.startsWith('test/compatibility/'))));
+  const compatibility = ALL.filter((path) => path.startsWith('test/compatibility/'));
+  expect(compatibility).not.toEqual([]);
+  expect(quick).toEqual(expect.arrayContaining(compatibility));
 });
 
 test('the quick suite has every test of a guarantee that needs no Docker', () => {

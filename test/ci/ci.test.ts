@@ -152,6 +152,11 @@ describe('the end-to-end shards', () => {
     expect(await shardOf(filesOf('a', 'b'), 1, 2)).toEqual(await shardOf(filesOf('b', 'a'), 1, 2));
   });
 
+  test('name only scenarios that exist', () => {
+    const named = e2eConfig.test.projects.flatMap(({ test: { include, exclude = [] } }) => [...include, ...exclude]);
+    expect(named.filter((pattern) => globSync(pattern, { cwd: ROOT }).length === 0)).toEqual([]);
+  });
+
   test('have durations only for scenarios that exist', () => {
     const exists = (key: string) => existsSync(join(ROOT, `test/e2e/${key.split(' ')[0]}.e2e.ts`));
     expect(Object.keys(SECONDS).filter((key) => !exists(key))).toEqual([]);

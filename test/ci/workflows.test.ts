@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -57,6 +57,17 @@ describe('action.yml', () => {
 });
 
 describe('the workflows of this repository', () => {
+  // GitHub accepts a path filter that matches nothing, and most of these jobs do not run for the change that moves a file.
+  test('name only paths that exist', () => {
+    const paths = files.flatMap(
+      (file) => read(file).match(/(?<![\w./-])(?:src|test|dist|examples)\/[\w./*-]*[\w*]/g) ?? [],
+    );
+    expect(paths).toContain('src/adapters/hosts/**');
+    // Vitest also takes the start of a file's name.
+    const exists = (path: string) => globSync([path, `${path}.test.ts`], { cwd: root }).length > 0;
+    expect(paths.filter((path) => !exists(path))).toEqual([]);
+  });
+
   describe.each(files)('%s', (file) => {
     const text = read(file);
     const workflow = parse(text) as Workflow;

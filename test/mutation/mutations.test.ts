@@ -17,6 +17,11 @@ test('every mutation applies to its production file', () => {
   }
 });
 
+// The gate runs only the guards' mutations, so it would not notice that the test of another has moved.
+test('the test file of every mutation exists', () => {
+  for (const { name, test } of MUTATIONS) expect.soft(() => read(test.file), name).not.toThrow();
+});
+
 const EDIT = { file: 'guard.sh', from: 'check || fail "…"', to: ': $&' };
 
 test('a pattern ignores comments, line breaks and message text', () => {

@@ -28,7 +28,8 @@ function isScript(text: string): boolean {
 }
 
 test('only the transport keeps a shell script in a string', () => {
-  const sources = globSync('adapters/{hosts,kubernetes}/**/*.ts', { cwd });
+  // A GraphQL query is as long as a script.
+  const sources = globSync('adapters/**/*.ts', { cwd }).filter((path) => !path.startsWith('adapters/github/'));
   expect(sources.filter((path) => stringsIn(path).some(isScript)).sort()).toEqual(TRANSPORT);
 });
 

@@ -67,7 +67,7 @@ it('an import is relative within a module, and a subpath import otherwise', () =
 
 it('tests and scripts import the source by subpath', () => {
   const others = globSync('{test,scripts}/**/*.{ts,mjs}', { cwd: ROOT });
-  const relative = /(?:from |import\(|mock\()'(?:\.\.\/)+src\//;
+  const relative = /(?:from|import|mock)[ (]'(?:\.\.\/)+src\//;
   expect(others.filter((path) => relative.test(readFileSync(join(ROOT, path), 'utf8')))).toEqual([]);
 });
 
@@ -140,7 +140,7 @@ it('only the front ends and the start of a command choose the wording of message
   expect([...new Set(choosing.map(dirname))].sort()).toEqual(['action', 'cli', 'engine/commands/invocation']);
 });
 
-it('the CLI does not depend on the Action', () => {
+it('only the entry points depend on the Action', () => {
   const importers = ownImports.filter(({ target }) => moduleOf(target) === 'action').map(({ path }) => moduleOf(path));
   expect([...new Set(importers)].sort()).toEqual(['action', 'bundle', 'index']);
 });

@@ -61,8 +61,8 @@ export interface Hosts {
   /** How to run kubectl and k3s on a server, according to its last observation. */
   commands(host: Host): K3sCommands;
   /**
-   * Raw metrics, from which `fitness/` rates the machine as a server. `role` is the host's current role. `runDiskTest`
-   * allows a one-second write test.
+   * Raw metrics, from which `core/etcd-fitness` rates the machine as a server. `role` is the host's current role.
+   * `runDiskTest` allows a one-second write test.
    */
   metrics(host: Host, role: Role, runDiskTest: boolean): Promise<Known<string>>;
   /** The relevant recent log lines of a unit or container, with secrets masked. */

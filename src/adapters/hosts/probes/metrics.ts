@@ -8,7 +8,7 @@ import { ETCD_FUNCTIONS } from './preflight.js';
 
 const SCRIPT = ETCD_FUNCTIONS + remoteScript('adapters/hosts/probes/metrics.sh');
 
-/** Reads raw metrics for `fitness/`. `execPrefix` runs the script in the k3s container, if there is one. */
+/** Reads raw metrics for `core/etcd-fitness`. `execPrefix` runs the script in the k3s container, if there is one. */
 export async function readMetrics(
   connection: Connection,
   { dataDir }: Host,

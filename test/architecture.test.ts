@@ -1,33 +1,20 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { MODES } from '#core/operations/command-properties.js';
+import { blocks, read, sectionOf } from './docs/markdown.js';
 import { SOURCE_FILES as files, importsOf } from './helpers/source-imports.js';
 import { ROOT } from './helpers/workstation.js';
 
 const SRC = join(ROOT, 'src');
+const PAGE = 'docs/development/architecture.md';
 
-/** The parts of src/ that have several modules. */
-const PARTS = {
-  core: 'text messages inventory fleet etcd-fitness operations state diagnosis preflight plan status report settings',
-  adapters: 'os hosts kubernetes git github',
-  engine: 'revisions reconcile commands',
-  workstation: 'inventory-editor environment terminal move export init',
-};
-const modulesOf = (part: string) => PARTS[part].split(' ').map((name) => `${part}/${name}`);
-/** Each module may import only from those before it. */
-const MODULES = [
-  ...modulesOf('core'),
-  'assets',
-  ...modulesOf('adapters'),
-  ...modulesOf('engine'),
-  'action',
-  ...modulesOf('workstation'),
-  'cli',
-  'index',
-  'bundle',
-];
+/** From the lowest layer to the highest. Each module may import only from those before it. */
+const MODULES = sectionOf(PAGE, 'Modules')
+  .match(/(?<=^\| `)[\w/-]+/gm)
+  .reverse();
+const modulesOf = (part: string) => MODULES.filter((name) => name.startsWith(`${part}/`));
+const CORE_PACKAGES = ['yaml', 'shlex', 'ansible-vault'];
 
 const moduleOf = (path: string) => MODULES.find((name) => path.startsWith(`${name}/`) || path === `${name}.ts`) ?? '';
 const codeOf = (path: string) =>
@@ -42,15 +29,27 @@ function filesOf(module: string): readonly string[] {
   return own;
 }
 
-const coreFiles = modulesOf('core').flatMap(filesOf);
+const coreFiles = files.filter((path) => path.startsWith('core/'));
 const imports = files.flatMap(importsOf);
 const ownImports = imports.filter(({ target }) => target !== null);
 const importsByFile = Map.groupBy(ownImports, ({ path }) => path);
 const dependenciesOf = (path: string) => importsByFile.get(path)?.map(({ target }) => target) ?? [];
 const describeImport = ({ path, specifier }) => `${path} imports ${specifier}`;
 
-it('every file belongs to a module', () => {
-  expect(MODULES.flatMap(filesOf).sort()).toEqual(files);
+it('the table of modules has a row for every file, and none without files', () => {
+  const unlisted = files.filter((path) => moduleOf(path) === '');
+  expect(unlisted, `Add their module to ${PAGE}`).toEqual([]);
+  expect(MODULES.flatMap(filesOf)).toHaveLength(files.length);
+});
+
+it('the table keeps the order of the parts', () => {
+  const parts = MODULES.map((name) => name.split('/')[0]).filter((part, index, all) => part !== all[index - 1]);
+  expect(parts).toEqual(['core', 'assets', 'adapters', 'engine', 'action', 'workstation', 'cli', 'index', 'bundle']);
+});
+
+it('the picture has every part', () => {
+  const [picture] = blocks('mermaid', read(PAGE));
+  expect(picture.match(/(?<=<b>)\w+/g).sort()).toEqual(globSync('*/', { cwd: SRC }).sort());
 });
 
 it('each module imports only from lower layers', () => {
@@ -71,7 +70,7 @@ it('tests and scripts import the source by subpath', () => {
   expect(others.filter((path) => relative.test(readFileSync(join(ROOT, path), 'utf8')))).toEqual([]);
 });
 
-it.each(Object.keys(PARTS))('each folder in test/%s has the name of a module', (part) => {
+it.each(['core', 'adapters', 'engine', 'workstation'])('each folder in test/%s has the name of a module', (part) => {
   const folders = globSync(`${part}/*`, { cwd: join(ROOT, 'test') });
   expect(folders).not.toEqual([]);
   expect(folders.filter((folder) => !MODULES.includes(folder))).toEqual([]);
@@ -98,13 +97,12 @@ it('there are no import cycles, counting type imports', () => {
   expect(cycles).toEqual([]);
 });
 
-it.each(modulesOf('core'))('%s is pure: no GitHub package, Node.js module, clock or randomness', (name) => {
+it.each(modulesOf('core'))('%s is pure: no adapter, Node.js module, clock or randomness', (name) => {
   const effects =
     /\b(?:(?:process|console|crypto|performance)\.\w|Date\.now|new Date\(\)|Math\.random|globalThis|setTimeout|(?<![#.])fetch\()/;
   const outside = imports.filter(
     ({ path, specifier, target }) =>
-      moduleOf(path) === name &&
-      (target === null ? isBuiltin(specifier) || /^@(?:actions|octokit)/.test(specifier) : !coreFiles.includes(target)),
+      moduleOf(path) === name && !CORE_PACKAGES.includes(specifier) && !coreFiles.includes(target),
   );
   expect([...outside.map(describeImport), ...filesOf(name).filter((path) => effects.test(codeOf(path)))]).toEqual([]);
 });
@@ -184,7 +182,7 @@ it('no decision depends on the wording of a message', () => {
   expect(searching).toEqual([]);
 });
 
-it('the files in commands/ are the commands, under the names that users type', () => {
+it('the files in engine/commands are the commands, under the names that users type', () => {
   const names = files.filter((path) => dirname(path) === 'engine/commands').map((path) => basename(path, '.ts'));
   expect(names.toSorted()).toEqual(MODES.toSorted());
 });

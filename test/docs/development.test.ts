@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { MODES } from '#core/operations/command-properties.js';
-import { blocks, read, root, sectionOf } from './markdown.js';
+import { read, root } from './markdown.js';
 
 // Checks the maintainers' pages against the code.
 
@@ -26,22 +26,6 @@ test('the architecture page maps every command to files that exist', () => {
   expect(paths.filter((path) => !existsSync(join(root, 'src', path)) && !existsSync(join(root, path)))).toEqual([]);
   const mapped = [...page.matchAll(/^\| `([a-z-]+)` \| `engine\/commands\/\1\.ts` \|/gm)].map(([, name]) => name);
   expect(mapped.toSorted()).toEqual(MODES.toSorted());
-});
-
-test('the architecture page has every part in its picture, and every module in its table', () => {
-  const page = read('docs/development/architecture.md');
-  const foldersIn = (path: string) =>
-    readdirSync(join(root, 'src', path), { withFileTypes: true }).flatMap((each) =>
-      each.isDirectory() ? join(path, each.name) : [],
-    );
-  expect(
-    blocks('mermaid', page)[0]
-      .match(/(?<=<b>)\w+/g)
-      .sort(),
-  ).toEqual(foldersIn('').sort());
-  const modules = ['action', 'cli', ...['workstation', 'engine', 'adapters', 'core'].flatMap(foldersIn)];
-  const rows = sectionOf('docs/development/architecture.md', 'Modules').match(/(?<=^\| `)[\w/-]+/gm);
-  expect(rows.sort()).toEqual(modules.sort());
 });
 
 test('real-k3s.yml needs nothing that a fork lacks, and the page lists every workflow of a fork', () => {

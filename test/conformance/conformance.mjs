@@ -1,5 +1,5 @@
-// `npm run conformance [INVENTORIES [SEED]]` compares how fleet-role and ansible-core read random inventories. It
-// prints each difference with its inventory and exits with status 1 if there are any.
+// `npx node test/conformance/conformance.mjs [INVENTORIES [SEED]]` compares how fleet-role and ansible-core read random
+// inventories. It prints each difference with its inventory and exits with status 1 if there are any.
 import '../../scripts/typescript.mjs';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -24,12 +24,7 @@ if (missing) throw new Error(`${missing} does not exist. Update SKIPPED in scrip
 const words = files
   .filter((path) => !SKIPPED.includes(path))
   .flatMap((path) => stringsIn(parseAst(readFileSync(path, 'utf8'), { lang: 'ts' })))
-  .flatMap(
-    (text) =>
-      text
-        .replace(PART, '')
-        .toLowerCase()
-        .match(/(?:~?\/|\.)?\w(?:[\w./-]*\w)?/g) ?? [],
-  )
+  .map((text) => text.replace(PART, '').toLowerCase())
+  .flatMap((text) => text.match(/(?:~?\/|\.)?\w(?:[\w./-]*\w)?/g) ?? [])
   .filter((word) => word.length >= MIN_LENGTH);
 writeFileSync('dist/own-words.txt', `${[...new Set(words)].sort().join('\n')}\n`);

@@ -20291,7 +20291,7 @@ function finishOrRefuse(facts, host) {
 function nextSteps(state, rules) {
     const contacted = new Set((0,desired/* hostsToContact */.b)(state.desired).map(({ host }) => host.name));
     if (contacted.size === 0)
-        return { steps: [], refused: [] };
+        return host_plan/* FINISHED */.BL;
     const facts = new state_facts/* Facts */.A(state, rules);
     const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
     const noLogin = (0,blockers/* findClusterBlockers */.X)(facts, 'login');

@@ -99,7 +99,7 @@ it('there are no import cycles, counting type imports', () => {
 
 it.each(modulesOf('core'))('%s is pure: no adapter, Node.js module, clock or randomness', (name) => {
   const effects =
-    /\b(?:(?:process|console|crypto|performance)\.\w|Date\.now|new Date\(\)|Math\.random|globalThis|setTimeout|(?<![#.])fetch\()/;
+    /\b(?:process\.|(?:console|crypto|performance)\.\w|Date\.now|new Date\(\)|Math\.random|globalThis|setTimeout|(?<![#.])fetch\()/;
   const outside = imports.filter(
     ({ path, specifier, target }) =>
       moduleOf(path) === name && !CORE_PACKAGES.includes(specifier) && !coreFiles.includes(target),

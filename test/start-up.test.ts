@@ -9,7 +9,7 @@ const TRACE = `import { registerHooks } from 'node:module';
 registerHooks({ load(url, context, next) { console.log(url); return next(url, context); } });`;
 
 const read = (file) => readFileSync(join(root, 'dist', file), 'utf8');
-const CHUNKS = globSync('*.js', { cwd: join(root, 'dist') }).map(read);
+const CHUNKS = globSync('**/*.js', { cwd: join(root, 'dist') }).map(read);
 /** The bundler marks the modules in a chunk with comments. */
 const packagesIn = (text) =>
   [...text.matchAll(/MODULE: .*node_modules\/((?:@[^/]+\/)?[^/]+)/g)].map(([, name]) => name);

@@ -1,9 +1,8 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROBLEM_CODES } from '#core/messages/problem.js';
 import { NOTE_CODES, REFUSAL_CODES, STATUS_CODES } from '#core/operations/refusal.js';
-import { anchorsOf, read, root } from './markdown.js';
+import { SOURCE_FILES } from '../helpers/source-imports.js';
+import { anchorsOf, read } from './markdown.js';
 
 const PAGE = 'docs/messages.md';
 
@@ -14,8 +13,7 @@ const explained = [...read(PAGE).matchAll(ROW)].map(([, code = '']) => code);
 
 /** Warnings have no list of codes, so their codes are read from the source. */
 function listWarningCodes(): readonly string[] {
-  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !path.startsWith('core/preflight/pods/'))
+  const sources = SOURCE_FILES.filter((path) => !path.startsWith('core/preflight/pods/'))
     .map((path) => read(`src/${path}`))
     .join('');
   return [...sources.matchAll(/code: '([a-z0-9-]+)'/g)].map(([, code = '']) => code);

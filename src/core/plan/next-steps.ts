@@ -9,7 +9,7 @@ import { planApply, planDrift, planRejoin, planRollback } from './apply/apply-an
 import { planStopManaging } from './apply/turn-off.js';
 import { planDrain } from './drain.js';
 import { restoreQuorum } from './etcd/restore-quorum.js';
-import { type NextSteps, stop } from './host-plan.js';
+import { FINISHED, type NextSteps, stop } from './host-plan.js';
 import { planRecovery } from './recovery/steps.js';
 import { checkRecoveries } from './recovery/unfinished.js';
 import { planMaintenance } from './restart/maintenance/restart-and-upgrade.js';
@@ -27,7 +27,7 @@ import { planUncordon } from './uncordon.js';
 /** The steps that may run now, and the changes that are refused. */
 export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
-  if (contacted.size === 0) return { steps: [], refused: [] };
+  if (contacted.size === 0) return FINISHED;
   const facts = new Facts(state, rules);
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
   // Without a login, no kind of run can tell whether it has anything to do.

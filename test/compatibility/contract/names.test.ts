@@ -1,20 +1,18 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCommandLine } from '#cli/arguments.js';
 import { CHANGE_KINDS } from '#core/fleet/diff/change.js';
 import { isReadVariable, VERSION_VARIABLES } from '#core/fleet/variables.js';
 import { readSettings } from '#core/settings/settings.js';
+import { SOURCE_FILES } from '../../helpers/source-imports.js';
 import { RELEASES } from './releases.js';
 
 const root = new URL('../../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
 const action = parse(read('action.yml'));
 const settingsOf = (inputs: Readonly<Record<string, string>>) => readSettings((name) => inputs[name] ?? '');
-const source = readdirSync(new URL('src', root), { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('.ts'))
-  .map((path) => read(`src/${path}`))
-  .join('\n');
+const source = SOURCE_FILES.map((path) => read(`src/${path}`)).join('\n');
 
 test('every release has fixtures', () => {
   expect(RELEASES.map(({ release }) => release)).toEqual(

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { declaredInputs, isSwitch } from '#cli/action-inputs.js';
@@ -15,6 +15,7 @@ import {
 } from '#core/messages/option-names.js';
 import { command } from '../../helpers/command.js';
 import { useCliWording } from '../../helpers/front-end.js';
+import { SOURCE_FILES } from '../../helpers/source-imports.js';
 import { stringsIn } from '../../helpers/source-strings.js';
 
 test('the names are those of the inputs in action.yml', () => {
@@ -59,9 +60,8 @@ describe('the CLI accepts what a message tells the user to type', () => {
 
 describe('the source', () => {
   const src = fileURLToPath(new URL('../../../src/', import.meta.url));
-  const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter(
-    (path) =>
-      path.endsWith('.ts') && !['core/messages/option-names.ts', 'core/messages/workflow-form.ts'].includes(path),
+  const files = SOURCE_FILES.filter(
+    (path) => !['core/messages/option-names.ts', 'core/messages/workflow-form.ts'].includes(path),
   );
   const codeOf = (path: string) => readFileSync(src + path, 'utf8');
   /** The Action never runs these modules, so their messages need no other wording. */

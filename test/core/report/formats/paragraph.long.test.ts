@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'shlex';
 import { expect, onTestFinished, test } from 'vitest';
 import { setFrontEnd } from '#core/messages/option-names.js';
@@ -12,6 +12,7 @@ import { layOutParagraph, layOutWithoutWrapping } from '#core/report/formats/par
 import { toTerminal } from '#core/report/formats/terminal.js';
 import { quoteLogLine } from '#core/text/code-spans.js';
 import { commandBlocks, pastedWords } from '../../../helpers/paste.js';
+import { SOURCE_FILES } from '../../../helpers/source-imports.js';
 import { stringsIn } from '../../../helpers/source-strings.js';
 
 const WORDS = [
@@ -101,12 +102,10 @@ test.each([
 test('every fleet-role command that a message advises is known as ours', () => {
   const src = new URL('../../../../src/', import.meta.url);
   const advised = new RegExp(`(?<=")fleet-role [a-z…][^"]*|[Rr]un fleet-role (?:${MODES.join('|')})`, 'g');
-  const unknown = readdirSync(src, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts'))
-    .flatMap((path) =>
-      stringsIn(readFileSync(new URL(path, src), 'utf8'), 'action').flatMap(({ line, text }) =>
-        (text.match(advised) ?? []).flatMap((each) => (findCommand(`"${each}"`) ? [] : `${path}:${line}: ${each}`)),
-      ),
-    );
+  const unknown = SOURCE_FILES.flatMap((path) =>
+    stringsIn(readFileSync(new URL(path, src), 'utf8'), 'action').flatMap(({ line, text }) =>
+      (text.match(advised) ?? []).flatMap((each) => (findCommand(`"${each}"`) ? [] : `${path}:${line}: ${each}`)),
+    ),
+  );
   expect(unknown, 'Use quoteCommands or quoteWords').toEqual([]);
 });

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Step, StepAction } from '#core/operations/step.js';
 import * as planner from '#core/plan/next-steps.js';
 import { IGNORABLE_CHECKS } from '#core/preflight/check.js';
 import * as nodeNames from '#core/state/node-names/host-to-node-mapping.js';
 import { unknown } from '#core/state/observed/known.js';
+import { importsOf } from '../../../helpers/source-imports.js';
 import type { Scenario } from '../../../model/apply.js';
 import { stop } from '../../../model/events.js';
 import { type State, withMachine } from '../../../model/fleet.js';
@@ -134,12 +134,8 @@ test('the executor does not fence a server at the address of an agent', async ()
 });
 
 test('the check imports nothing from the planner or its facts', () => {
-  const source = readFileSync(
-    new URL('../../../../src/engine/reconcile/executor/step-authorization.ts', import.meta.url),
-    'utf8',
-  );
-  const imported = [...source.matchAll(/from '#core\/((?:plan|diagnosis|preflight|state)\/.+)\.js'/g)].map(
-    ([, path]) => path,
+  const imported = importsOf('engine/reconcile/executor/step-authorization.ts').flatMap(
+    ({ target }) => /^core\/((?:plan|diagnosis|preflight|state)\/.+)\.ts$/.exec(target)?.[1] ?? [],
   );
   // These files hold only the types of the desired and the observed state, and their helpers.
   expect(imported).toEqual([

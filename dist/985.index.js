@@ -16129,6 +16129,7 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'taken-out',
     'workloads-not-ready',
     'pods-stranded',
+    'pods-deleted',
     'pods-stayed',
     'unfinished-migration',
     'stale-watches',
@@ -16333,8 +16334,10 @@ function failed(reason) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ stopsIdleService)
+/* harmony export */   B: () => (/* binding */ stopsIdleService),
+/* harmony export */   r: () => (/* binding */ DRAIN_CHECKS)
 /* harmony export */ });
+const DRAIN_CHECKS = ['disruption-budgets', 'bare-pods', 'jobs'];
 function stopsIdleService(step) {
     return step.action === 'stop-service' && step.isIdle === true;
 }
@@ -17606,7 +17609,7 @@ function planEtcdMigration(host) {
         return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseHost */ .p1)({ code: 'obstacle', message, hosts: [host.name] });
     }
     if (!host.isDrained)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .proceed */ .rj)([(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, host.drainAction, why)]);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .proceed */ .rj)([(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, host.drainForRestart, why)]);
     const { tlsSans } = host.host;
     return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .proceed */ .rj)([
         (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, { action: 'stop-service', role: 'server', backsUp: true }, why),
@@ -24745,12 +24748,15 @@ function withBackup(action) {
     return [{ action: 'restart-service', role, backsUp: true }, { action: 'await-ready', role }, action];
 }
 function buildDrain({ members, hosts }, { host, action }) {
-    const podsOutliveRestart = action.action === 'restart-service' && host.runsUnderSystemd;
-    if (!podsOutliveRestart)
+    if (action.action === 'take-out')
         return host.drainAction;
+    if (action.action === 'run-command')
+        return { ...host.drainAction, ifLeft: 'restarts' };
+    let drain = host.drainForRestart;
+    if (drain.ifLeft === 'restarts')
+        return drain;
     if (members.nodes?.size === 1)
-        return { ...host.drainAction, keepsPods: true };
-    let drain = host.drainAction;
+        return { ...drain, keepsPods: true };
     if (action.version === undefined)
         drain = { ...drain, keepsBlocked: true };
     else if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(action.version) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(host.nodeVersion))
@@ -25018,8 +25024,8 @@ function nextTaintAction(facts, host) {
         return { action: 'sync-taints', add, remove: [] };
     if (!isNextToDrain(facts, host))
         return null;
-    const { waits, keepsDns } = host.drainAction;
-    return keepsDns ? { action: 'drain', waits, keepsDns } : { action: 'drain', waits };
+    const { stopsApi, takesCordon, becomesServer, ...drain } = host.drainAction;
+    return drain;
 }
 function isNextToDrain(facts, host) {
     if (host.isCordonedByUs)
@@ -27128,14 +27134,12 @@ function listDisruptedNodes(facts, plan, changing, servers) {
         const ownSteps = plan.stepsOf(host);
         const disruptionIndex = steps.findIndex((step) => step.host === host.name && (0,step_properties/* displacesPods */.n4)(step));
         const endsPods = plan.has(host, 'run-command', 'take-out', 'delete-node', (step) => 'stopsPods' in step);
+        const drains = ownSteps.filter((step) => step.action === 'drain');
         return {
+            ...(drains.find(({ ifLeft }) => ifLeft === undefined) ?? drains[0]),
             host: host.name,
             node: host.host.nodeName ?? host.name,
             isDrained: plan.has(host, 'drain'),
-            keepsPods: ownSteps.some((step) => 'keepsPods' in step),
-            keepsBlocked: ownSteps.some((step) => 'keepsBlocked' in step),
-            keepsTied: ownSteps.some((step) => 'keepsTied' in step),
-            keepsDns: ownSteps.some((step) => 'keepsDns' in step),
             podsSurvive: host.runsUnderSystemd && !endsPods,
             upgradesServer: host.desiredRole === 'server' && ownSteps.some(startsNewRelease),
             earlierChanges: nodeChangeIndexes.filter((index) => index < disruptionIndex).length,
@@ -29165,6 +29169,7 @@ const GROUP_BY_CODE = {
     'secrets-remain': 'warnings',
     'workloads-not-ready': 'warnings',
     'pods-stranded': 'warnings',
+    'pods-deleted': 'warnings',
     'role-flags': 'warnings',
     'runs-on-node': 'warnings',
     'playbook-restarts': 'warnings',
@@ -29567,9 +29572,11 @@ function describeMergePrerequisite({ warnings, hosts }) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
 /* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2186);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
-/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(21688);
+/* harmony import */ var _core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64966);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84957);
+/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21688);
+
 
 
 
@@ -29582,13 +29589,13 @@ function describeDisruption(plan, isObserved = true) {
 }
 function describePossibleRestarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent');
-    const containers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'));
+    const containers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'));
     const others = plan.basis?.mayRestart.filter((name) => !containers.includes(name)) ?? [];
     const sentences = [];
     if (containers.length > 0)
-        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
+        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
     if (others.length > 0)
-        sentences.push(`The apply may restart ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
+        sentences.push(`The apply may restart ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
     if (plan.basis?.record?.awaitsRemoval)
         sentences.push('If a removed host has come back, the apply stops k3s there.');
     return sentences;
@@ -29611,10 +29618,10 @@ function describeKnownDisruption(plan, nothing) {
     sentences.push(...describeKeptPods(plan), ...describeRepetitions(plan));
     const undrained = restarted.filter((host) => !drained.includes(host));
     if (undrained.length > 0)
-        sentences.push(`k3s restarts on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(undrained)} without a drain.`);
+        sentences.push(`k3s restarts on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(undrained)} without a drain.`);
     sentences.push(describeJobs(interrupted, affected.size));
     if (stopped.length > 0)
-        sentences.push(`k3s stops on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(stopped)}.`);
+        sentences.push(`k3s stops on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(stopped)}.`);
     const starts = describeStarts(plan);
     if (starts !== null)
         sentences.push(starts);
@@ -29634,16 +29641,18 @@ function describeNoDisruption(plan, nothing) {
 function describeStarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent', 'add-server');
     const hosts = plan.impact.started.filter((host) => !added.includes(host));
-    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)}, and starts again.`;
+    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts)}, and starts again.`;
 }
 function describeKeptPods({ steps }) {
     const drains = steps.filter((step) => step.action === 'drain');
-    const keeping = drains.filter(({ keepsBlocked }) => keepsBlocked);
+    const keeping = drains.filter((drain) => (0,_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu)(drain).length > 0);
     if (keeping.length === 0)
         return [];
-    const where = keeping.length === drains.length ? '' : ` on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
-    const tied = keeping.some(({ keepsTied }) => keepsTied) ? ', or if it fits no other node' : '';
-    return [`A pod${where} stays and keeps running if its disruption budget refuses for two minutes${tied}.`];
+    const where = keeping.length === drains.length ? '' : ` on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
+    const reasons = [...new Set(keeping.flatMap(_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu))].join(', or ');
+    return [
+        `A pod${where} stays and keeps running if its disruption budget refuses for two minutes, or if it ${reasons}.`,
+    ];
 }
 function describeRepetitions(plan) {
     const promoted = plan.purpose
@@ -29655,9 +29664,9 @@ function describeRepetitions(plan) {
     const drainedTwice = plan.impact.drained.filter((host) => drainsByHost.get(host)?.length === 2 && !restartedTwice.includes(host));
     const sentences = [];
     if (restartedTwice.length > 0)
-        sentences.push(`k3s restarts twice on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(restartedTwice)}.`);
+        sentences.push(`k3s restarts twice on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(restartedTwice)}.`);
     if (drainedTwice.length > 0)
-        sentences.push(`A second drain follows on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(drainedTwice)}.`);
+        sentences.push(`A second drain follows on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(drainedTwice)}.`);
     return sentences;
 }
 function describeJobs(interrupted, affectedCount) {
@@ -29665,13 +29674,13 @@ function describeJobs(interrupted, affectedCount) {
         return 'Running GitHub Actions jobs may be interrupted.';
     if (interrupted.length === 0)
         return 'Running GitHub Actions jobs finish first.';
-    return `Running GitHub Actions jobs finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(interrupted)}.`;
+    return `Running GitHub Actions jobs finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(interrupted)}.`;
 }
 function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged)) {
         return 'Each node is drained in its turn, whether or not the command restarts k3s.';
     }
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(drained);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(drained);
     if (drained.length === 1)
         return `${names} is drained.`;
     const sequential = new Set([...restarted, ...(0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed'])]);
@@ -29682,7 +29691,7 @@ function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     }
     const restartsSameNodes = drained.join() === restarted.join();
     if (restartsSameNodes)
-        return `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
+        return `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
     const restarts = restarted.length > 1 ? `, and ${restarted.length} nodes restart` : '';
     return `${names} are drained${order}${restarts}.`;
 }
@@ -29707,7 +29716,7 @@ function describeAvailability({ steps, impact: { availability } }) {
 }
 function describeOutage(servers, steps) {
     const restart = servers.length === 1 ? 'restarts' : 'restart';
-    const outage = `The API is unavailable for about a minute while ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(servers)} ${restart}.`;
+    const outage = `The API is unavailable for about a minute while ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(servers)} ${restart}.`;
     if (!steps.some((step) => 'backsUp' in step))
         return outage;
     const backup = `${outage} Its SQLite datastore and token are first copied to a backup on that host`;
@@ -29727,7 +29736,7 @@ function describeFaultTolerance(availability, steps) {
     return `For about ${formatTypicalDuration(exposedSteps)}, any server failure makes the API unavailable.`;
 }
 function formatTypicalDuration(steps) {
-    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .typicalSecondsOf */ .V)(step), 0) / 60);
+    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .typicalSecondsOf */ .V)(step), 0) / 60);
     return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
 }
 
@@ -32765,6 +32774,7 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony export */   U: () => (/* binding */ HostFacts)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50264);
+/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(79098);
 /* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55538);
 /* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
 /* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21809);
@@ -32773,6 +32783,7 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53412);
 /* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85324);
 /* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(46463);
+
 
 
 
@@ -33032,10 +33043,16 @@ class HostFacts {
             action.takesCordon = true;
         if ((0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(intent, 'cluster-dns'))
             action.keepsDns = true;
+        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_9__/* .DRAIN_CHECKS */ .r.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(intent, check));
+        if (overrides.length > 0)
+            action.overrides = overrides;
         const isBeingPromoted = this.desiredRole === 'server' && this.node?.hasServerMetadata === false;
         if (isBeingPromoted)
             action.becomesServer = true;
         return action;
+    }
+    get drainForRestart() {
+        return { ...this.drainAction, ifLeft: this.runsUnderSystemd ? 'runs-on' : 'restarts' };
     }
     get doneSteps() {
         return stepsByHost(this.#state.observed.done).get(this.name) ?? [];
@@ -34593,6 +34610,70 @@ function newestSnapshot({ datastores }, hosts) {
 
 /***/ }),
 
+/***/ 28076:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A$: () => (/* binding */ adviseOnBarePods),
+/* harmony export */   AJ: () => (/* binding */ adviseOnJobs),
+/* harmony export */   c0: () => (/* binding */ describeBudgets),
+/* harmony export */   mo: () => (/* binding */ offerBudgetOverride),
+/* harmony export */   y9: () => (/* binding */ adviseOnBudgets)
+/* harmony export */ });
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
+
+
+
+function adviseOnBarePods() {
+    return `Run such a pod from a Deployment or StatefulSet, or delete it. To let the drain delete it, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('bare-pods')}.`;
+}
+function adviseOnJobs() {
+    return `Retry when they have finished. To interrupt them, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('jobs')}.`;
+}
+function offerBudgetOverride() {
+    return `To let the drain delete the pods in spite of their budgets, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('disruption-budgets')}.`;
+}
+function adviseOnBudgets(pods, view) {
+    const edits = Map.groupBy(pods.map((pod) => chooseEdit(pod, view)), ([before, , after]) => `${before}\0${after}`);
+    return [...edits].map(([words, group]) => words.split('\0').join((0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .listObjects */ .L)([...new Set(group.map(([, object]) => object))])));
+}
+function chooseEdit(pod, { budgets, otherNodes }) {
+    const [budget, ...others] = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets);
+    if (budget === undefined || others.length > 0)
+        return ['Make only one budget select ', (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(pod), '.'];
+    const name = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(budget);
+    if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isInstanceManager */ .Ng)(pod)) {
+        const fix = 'Give each volume a replica on another node, or change the setting node-drain-policy.';
+        return ['Longhorn keeps the budget ', name, ` while a volume is attached there or has no other replica. ${fix}`];
+    }
+    if (budget.owner !== null) {
+        const owner = `${budget.owner.kind} ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)({ ...budget, name: budget.owner.name })}`;
+        if (budget.owner.apiVersion?.startsWith('postgresql.cnpg.io/'))
+            return ['Set enablePDB: false in ', owner, ', or add a healthy instance on another node.'];
+        return ['An operator would undo an edit of the budget, so turn the budget off in ', owner, '.'];
+    }
+    if (budget.fault !== null)
+        return ['Replace the limit of ', name, ' with a whole number as minAvailable, below the number of its ready pods.'];
+    if (!pod.ready)
+        return ['Set unhealthyPodEvictionPolicy: AlwaysAllow in the budget ', name, ', or repair its unready pods.'];
+    if (budget.slack > 0)
+        return ['Relax the budget ', name, ', or let all its pods become ready on other nodes.'];
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isReplica */ .Pk)(pod))
+        return ['Delete the budget ', name, '.'];
+    const add = !budget.isRelative && otherNodes.admits(pod) ? 'Add a replica or relax' : 'Relax';
+    return [`${add} the budget: replace the limit of `, name, ' with maxUnavailable: 1.'];
+}
+function describeBudgets(pod, budgets) {
+    return (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets)
+        .map((budget) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(budget) + (budget.fault === null ? '' : `, which cannot be evaluated: ${budget.fault}`))
+        .join(' and ');
+}
+
+
+/***/ }),
+
 /***/ 58889:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -34619,6 +34700,128 @@ function readyDnsPods(pods, nodes) {
 }
 function scaleDnsArguments(replicas) {
     return ['scale', 'deployment', '-n', _workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .SYSTEM_NAMESPACE */ .eG, '-l', DNS_SELECTOR, `--replicas=${replicas}`];
+}
+
+
+/***/ }),
+
+/***/ 64966:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AJ: () => (/* binding */ isAwaited),
+/* harmony export */   WK: () => (/* binding */ isRunningHelm),
+/* harmony export */   ZU: () => (/* binding */ selectDue),
+/* harmony export */   _m: () => (/* binding */ isBarePod),
+/* harmony export */   cu: () => (/* binding */ listReasonsToStay),
+/* harmony export */   ez: () => (/* binding */ REASONS),
+/* harmony export */   fG: () => (/* binding */ decideFate),
+/* harmony export */   vX: () => (/* binding */ BLOCKED_SECONDS)
+/* harmony export */ });
+/* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58889);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
+
+
+
+const BLOCKED_SECONDS = 120;
+const STARTUP_SECONDS = 300;
+const REASONS = { bare: 'has no controller', job: 'runs a Job', tied: 'fits no other node' };
+function decideFate(pod, rules, around) {
+    const stays = (why) => ({ kind: 'stays', why });
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod))
+        return stays('belongs to its node');
+    if (isAwaited(pod, rules, around))
+        return { kind: 'awaited' };
+    if (rules.keepsPods)
+        return stays('has no other node');
+    if (rules.keepsDns && (0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isDnsPod */ .Lu)(pod))
+        return stays('serves DNS');
+    let loss = null;
+    if (isBarePod(pod, around)) {
+        const obstacle = explainWhyCannotStay(pod, rules, around);
+        if (obstacle === null)
+            return stays(REASONS.bare);
+        if (!rules.overrides?.includes('bare-pods'))
+            return { kind: 'refused', why: obstacle };
+        loss = REASONS.bare;
+    }
+    else if (isJobAtWork(pod, around)) {
+        if (rules.keepsBlocked)
+            return stays(REASONS.job);
+        loss = REASONS.job;
+    }
+    if (rules.keepsTied && isWorkload(pod, around) && !around.otherNodes.admits(pod))
+        return stays(REASONS.tied);
+    return { kind: 'evicted', turn: turnOf(pod, loss, around), ifBlocked: decideIfBlocked(pod, rules), loss };
+}
+function listReasonsToStay({ keepsBlocked, keepsTied }) {
+    if (!keepsBlocked)
+        return [];
+    return keepsTied ? [REASONS.bare, REASONS.job, REASONS.tied] : [REASONS.bare, REASONS.job];
+}
+function isWorkload(pod, { isRunner }) {
+    return (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && !isRunner(pod) && !(0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isVolumeHelper */ .J1)(pod);
+}
+function isBarePod(pod, view) {
+    return pod.controller === null && isWorkload(pod, view);
+}
+function explainWhyCannotStay(pod, rules, { otherNodes, budgets }) {
+    if (rules.keepsBlocked)
+        return null;
+    if (rules.ifLeft === undefined)
+        return REASONS.bare;
+    if (otherNodes.mayAttachVolume(pod))
+        return `${REASONS.bare}, and its volume must be detached`;
+    if (rules.ifLeft === 'runs-on')
+        return null;
+    if (!pod.restarts)
+        return `${REASONS.bare}, and its restartPolicy is Never`;
+    const isProtected = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).length > 0 && !rules.overrides?.includes('disruption-budgets');
+    return isProtected ? `${REASONS.bare}, and a restart would bypass its disruption budget` : null;
+}
+function isAwaited(pod, rules, view) {
+    if (isRunningHelm(pod))
+        return true;
+    const wouldEnd = !rules.keepsPods && !rules.keepsBlocked;
+    return wouldEnd && rules.waits && !rules.overrides?.includes('jobs') && isJobAtWork(pod, view);
+}
+const JOB_KINDS = ['Job', 'Workflow', 'TaskRun', 'Runner'];
+const isBackingOff = ({ waitingReason }) => /BackOff|Err/.test(waitingReason);
+function isJobAtWork(pod, view) {
+    if (!JOB_KINDS.includes(pod.controller?.kind ?? '') || !isWorkload(pod, view))
+        return false;
+    const isStarting = view.now - pod.startedAt < STARTUP_SECONDS * 1000;
+    return pod.hasRunningContainer || (!isBackingOff(pod) && (pod.phase === 'Running' || isStarting));
+}
+function isRunningHelm(pod) {
+    const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
+    return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
+}
+function decideIfBlocked(pod, { keepsBlocked, ifLeft, overrides }) {
+    if (keepsBlocked || (ifLeft !== undefined && !pod.ready && isBackingOff(pod)))
+        return 'stays';
+    return overrides?.includes('disruption-budgets') ? 'deleted' : 'fails';
+}
+const [FIRST, SECOND, LAST] = [0, 1, 2];
+function turnOf(pod, loss, { budgets, otherNodes }) {
+    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .isBlockedByBudget */ .Pc)(pod, budgets))
+        return FIRST;
+    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).length > 0)
+        return otherNodes.admits(pod) ? FIRST : SECOND;
+    if (!otherNodes.admits(pod))
+        return LAST;
+    return loss !== null && pod.claims.length + pod.ephemeralClaims.length === 0 ? LAST : FIRST;
+}
+function selectDue(leaving, { budgets, otherNodes }) {
+    const earliest = (among) => {
+        const first = Math.min(...among.map(({ turn }) => turn));
+        return among.filter(({ turn }) => turn === first);
+    };
+    const due = earliest(leaving);
+    const attached = leaving.filter(({ pod }) => otherNodes.mayAttachVolume(pod));
+    const early = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isLonghornPod */ .P9)(pod)) ? earliest(attached) : [];
+    return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(a.pod, budgets).length);
 }
 
 
@@ -34719,8 +34922,8 @@ function findBudgets(pod, budgets) {
     return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
 }
 function isBlockedByBudget(pod, budgets) {
-    const own = findBudgets(pod, budgets);
-    return own.length > 1 || own[0]?.disruptionsAllowed === 0;
+    const [budget, ...others] = findBudgets(pod, budgets);
+    return others.length > 0 || (budget?.disruptionsAllowed === 0 && (pod.ready || !budget.exemptsUnready));
 }
 function asReadyAndUncordoned(node) {
     const taints = node.taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/'));
@@ -34857,17 +35060,20 @@ function describeUnschedulable(workloads) {
 /* harmony export */   $E: () => (/* binding */ isWorkflowPod),
 /* harmony export */   $g: () => (/* binding */ isFinished),
 /* harmony export */   FC: () => (/* binding */ WORKFLOW_LABEL),
+/* harmony export */   J1: () => (/* binding */ isVolumeHelper),
 /* harmony export */   L: () => (/* binding */ listObjects),
 /* harmony export */   Lw: () => (/* binding */ NO_WORKLOADS),
+/* harmony export */   Ng: () => (/* binding */ isInstanceManager),
 /* harmony export */   OV: () => (/* binding */ isActivePod),
 /* harmony export */   On: () => (/* binding */ describeUnready),
+/* harmony export */   P9: () => (/* binding */ isLonghornPod),
 /* harmony export */   Pk: () => (/* binding */ isReplica),
 /* harmony export */   QP: () => (/* binding */ hasRunnerOwner),
 /* harmony export */   TN: () => (/* binding */ keyOf),
-/* harmony export */   WK: () => (/* binding */ isRunningHelm),
 /* harmony export */   eG: () => (/* binding */ SYSTEM_NAMESPACE),
 /* harmony export */   ex: () => (/* binding */ isEvictable),
-/* harmony export */   fy: () => (/* binding */ isTerminating)
+/* harmony export */   fy: () => (/* binding */ isTerminating),
+/* harmony export */   zA: () => (/* binding */ createRunnerTest)
 /* harmony export */ });
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35498);
 /* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19209);
@@ -34894,10 +35100,6 @@ function describeUnready({ name, node, phase, waitingReason }) {
         return `${name} on ${node} is in ${waitingReason}`;
     return `${name} on ${node} is ${phase === 'Running' ? 'not ready' : phase}`;
 }
-function isRunningHelm(pod) {
-    const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
-    return isHelm && isActivePod(pod) && !/BackOff|Err/.test(pod.waitingReason);
-}
 function isEvictable({ controller }) {
     return controller?.kind !== 'DaemonSet' && controller?.kind !== 'Node';
 }
@@ -34907,8 +35109,21 @@ function isWorkflowPod(pod) {
 function hasRunnerOwner({ controller }) {
     return controller?.kind === 'EphemeralRunner' || controller?.kind === 'Runner';
 }
+function createRunnerTest(selected) {
+    const keys = new Set(selected);
+    return (pod) => keys.has(keyOf(pod)) || isWorkflowPod(pod) || pod.controller?.kind === 'EphemeralRunner';
+}
 function isReplica({ controller }) {
     return controller?.kind === 'ReplicaSet' || controller?.kind === 'StatefulSet';
+}
+function isVolumeHelper({ name }) {
+    return /^(?:helper-pod-create|helper-pod-delete|init|cleanup)-pvc-/.test(name);
+}
+function isInstanceManager({ controller }) {
+    return controller?.kind === 'InstanceManager';
+}
+function isLonghornPod({ namespace, controller }) {
+    return namespace === 'longhorn-system' || controller?.apiVersion?.startsWith('longhorn.io/') === true;
 }
 const LIST_LIMIT = 20;
 function listObjects(items) {
@@ -36064,7 +36279,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 55443:
+/***/ 58806:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -42609,8 +42824,13 @@ const POD_FIELDS = {
     deletionTimestamp: '.metadata.deletionTimestamp',
     finalizers: '.metadata.finalizers',
     node: '.spec.nodeName',
+    restartPolicy: '.spec.restartPolicy',
+    created: '.metadata.creationTimestamp',
+    started: '.status.startTime',
     phase: '.status.phase',
     ready: READY_FIELD,
+    running: '.status.containerStatuses[*].state.running',
+    initializing: '.status.initContainerStatuses[*].state.running',
     waiting: '.status.containerStatuses[*].state.waiting.reason',
     scheduled: '.status.conditions[?(@.type=="PodScheduled")]',
 };
@@ -42634,6 +42854,9 @@ function podQuery(...filters) {
             finalizers: (0,query/* json */.Pq)(cells.finalizers, []),
             ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
             hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
+            restarts: cells.restartPolicy !== 'Never',
+            startedAt: Date.parse(cells.started || cells.created),
+            hasRunningContainer: cells.running + cells.initializing !== '',
             waitingReason: cells.waiting.split(' ')[0] ?? '',
             schedulingError: (0,query/* json */.Pq)(cells.scheduled, {}).message ?? '',
         };
@@ -42647,19 +42870,34 @@ function selectorError(result) {
         ? result.why
         : null;
 }
-const BUDGET_STATUS = {
+const BUDGET_FIELDS = {
+    ...NAME_FIELDS,
+    owners: '.metadata.ownerReferences',
+    selector: '.spec.selector',
+    minAvailable: '.spec.minAvailable',
+    maxUnavailable: '.spec.maxUnavailable',
+    policy: '.spec.unhealthyPodEvictionPolicy',
     allowed: '.status.disruptionsAllowed',
     expected: '.status.expectedPods',
     desired: '.status.desiredHealthy',
+    healthy: '.status.currentHealthy',
+    condition: '.status.conditions[?(@.type=="DisruptionAllowed")]',
 };
-const BUDGETS = (0,query/* query */.P)(['poddisruptionbudgets.policy', '--all-namespaces'], { ...NAME_FIELDS, selector: '.spec.selector', owners: '.metadata.ownerReferences', ...BUDGET_STATUS }, ({ namespace, name, selector, owners, allowed, expected, desired }) => ({
-    namespace,
-    name,
-    selector: (0,query/* json */.Pq)(selector, null),
-    disruptionsAllowed: Number(allowed),
-    slack: Number.parseInt(expected, 10) - Number.parseInt(desired, 10),
-    owner: (0,query/* json */.Pq)(owners, [])[0] ?? null,
-}));
+const BUDGETS = (0,query/* query */.P)(['poddisruptionbudgets.policy', '--all-namespaces'], BUDGET_FIELDS, (cells) => {
+    const desired = Number.parseInt(cells.desired, 10);
+    const { reason, message = '' } = (0,query/* json */.Pq)(cells.condition, {});
+    return {
+        namespace: cells.namespace,
+        name: cells.name,
+        selector: (0,query/* json */.Pq)(cells.selector, null),
+        disruptionsAllowed: Number(cells.allowed),
+        slack: Number.parseInt(cells.expected, 10) - desired,
+        owner: (0,query/* json */.Pq)(cells.owners, [])[0] ?? null,
+        fault: reason === 'SyncFailed' ? message : null,
+        isRelative: cells.maxUnavailable !== '' || cells.minAvailable.endsWith('%'),
+        exemptsUnready: cells.policy === 'AlwaysAllow' || (desired > 0 && Number(cells.healthy) >= desired),
+    };
+});
 const NODES = (0,query/* query */.P)(['nodes'], {
     name: '.metadata.name',
     labels: '.metadata.labels',
@@ -42682,10 +42920,13 @@ const VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     nodeAffinity: '.spec.nodeAffinity.required.nodeSelectorTerms',
     hostPath: '.spec.hostPath.path',
     localPath: '.spec.local.path',
+    policy: '.spec.persistentVolumeReclaimPolicy',
     phase: '.status.phase',
-}, ({ name, claim, nodeAffinity, hostPath, localPath, phase }) => ({
+}, ({ name, claim, nodeAffinity, hostPath, localPath, policy, phase }) => ({
     name,
     claim: phase === 'Released' || phase === 'Failed' ? null : (0,query/* json */.Pq)(claim, null),
+    isReleased: phase === 'Released',
+    isRetained: policy === 'Retain',
     nodeAffinity: (0,query/* json */.Pq)(nodeAffinity, null),
     isHostPath: hostPath !== '',
     path: hostPath || localPath,
@@ -42955,6 +43196,10 @@ async function uncordon(servers, node, keepsBaseline) {
 var external_node_events_ = __webpack_require__(78474);
 // EXTERNAL MODULE: ./lib/adapters/os/running-time.js
 var running_time = __webpack_require__(92432);
+// EXTERNAL MODULE: ./lib/core/state/pods/advice.js
+var advice = __webpack_require__(28076);
+// EXTERNAL MODULE: ./lib/core/state/pods/fate.js
+var pods_fate = __webpack_require__(64966);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/api-outage.js
 var api_outage = __webpack_require__(18810);
 ;// CONCATENATED MODULE: ./lib/core/state/pods/baseline.js
@@ -43256,33 +43501,6 @@ async function admitPods(servers, node, pods) {
     await servers.run(calls);
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/drain/eviction-order.js
-
-function selectDue(pods, budgets, otherNodes) {
-    const turn = (pod) => turnOf(pod, budgets, otherNodes);
-    const earliest = (among) => {
-        const first = Math.min(...among.map(turn));
-        return among.filter((pod) => turn(pod) === first);
-    };
-    const due = earliest(pods);
-    const attached = due.every(isLonghornPod) ? earliest(pods.filter((pod) => otherNodes.mayAttachVolume(pod))) : [];
-    return [...new Set([...due, ...attached])].toSorted((a, b) => (0,scheduling/* findBudgets */.o$)(b, budgets).length - (0,scheduling/* findBudgets */.o$)(a, budgets).length);
-}
-const [FIRST, SECOND, LAST] = [0, 1, 2];
-function turnOf(pod, budgets, otherNodes) {
-    if ((0,scheduling/* isBlockedByBudget */.Pc)(pod, budgets))
-        return FIRST;
-    if ((0,scheduling/* findBudgets */.o$)(pod, budgets).length > 0)
-        return otherNodes.admits(pod) ? FIRST : SECOND;
-    if (!otherNodes.admits(pod))
-        return LAST;
-    const isIrreplaceable = pod.controller === null || pod.controller.kind === 'Job';
-    return isIrreplaceable && pod.claims.length + pod.ephemeralClaims.length === 0 ? LAST : FIRST;
-}
-function isLonghornPod({ namespace, controller }) {
-    return namespace === 'longhorn-system' || controller?.apiVersion?.startsWith('longhorn.io/') === true;
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/drain/eviction.js
 
 
@@ -43296,7 +43514,6 @@ function isLonghornPod({ namespace, controller }) {
 const STUCK_SECONDS = 60;
 const CLEANUP_SECONDS = 15;
 const BATCH_SIZE = 4;
-const BLOCKED_SECONDS = 120;
 class Eviction {
     startedAt;
     #servers;
@@ -43307,6 +43524,7 @@ class Eviction {
     #accepted = new Set();
     #errors = new Map();
     #kept = new Map();
+    #refused = new Map();
     #budgets = [];
     constructor(servers, pods, mode, otherNodes, clocks) {
         const isStuck = (pod) => clocks.clock() - Date.parse(pod.deletionTimestamp) > STUCK_SECONDS * 1000;
@@ -43317,52 +43535,86 @@ class Eviction {
         this.#otherNodes = otherNodes;
         this.#clocks = clocks;
         this.#uids = new Set(leaving.map(({ uid }) => uid));
-        const isTied = (pod) => !otherNodes.admits(pod) && !(0,workloads/* isTerminating */.fy)(pod) && !(0,pods_dns/* isReleased */.OZ)(pod);
-        for (const pod of mode.keepsTied ? leaving.filter(isTied) : [])
-            this.#kept.set(pod.uid, 'fits no other node');
     }
-    remaining(pods) {
+    remaining(pods, view) {
         const isDone = (pod) => (0,workloads/* isFinished */.$g)(pod) && (!(0,workloads/* isTerminating */.fy)(pod) || pod.finalizers.length > 0);
-        return pods.filter((pod) => this.#uids.has(pod.uid) && !isDone(pod) && !this.#kept.has(pod.uid));
+        const counts = (pod) => this.#uids.has(pod.uid) || (0,pods_fate/* isBarePod */._m)(pod, view);
+        return pods.filter((pod) => counts(pod) && !isDone(pod) && !this.#kept.has(pod.uid));
     }
     describeKept(pods) {
         return pods.filter(({ uid }) => this.#kept.has(uid)).map((pod) => `${(0,workloads/* keyOf */.TN)(pod)} (${this.#kept.get(pod.uid)})`);
     }
-    async evict(pods, signal, onError) {
+    async evict(pods, view, { signal, onError, onDeleted }) {
         if (pods.every((pod) => this.#isLeaving(pod)))
             return false;
         this.#budgets = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(this.#servers, BUDGETS), this.#budgets);
-        const due = selectDue(pods, this.#budgets, this.#otherNodes).filter((pod) => !this.#isLeaving(pod));
         const now = (0,running_time/* runningTime */.XX)(this.#clocks);
-        if (due.some(({ uid }) => !this.#errors.has(uid)))
+        const due = this.#listDue(pods, view, now);
+        if (due.some(({ pod }) => !this.#errors.has(pod.uid)))
             this.startedAt = now;
         for (let start = 0; start < due.length && !signal.aborted; start += BATCH_SIZE) {
             const batch = due.slice(start, start + BATCH_SIZE);
-            const results = await this.#servers.run(batch.map(evictionCall));
+            const results = await this.#servers.run(batch.map(removalCall));
             const errorsBefore = this.#errors.size;
-            for (const [index, pod] of batch.entries()) {
+            for (const [index, { pod, loss }] of batch.entries()) {
                 const result = results[index];
+                const since = this.#errors.get(pod.uid)?.since ?? now;
                 if (result?.kind === 'ok')
                     this.#accepted.add(pod.uid);
                 else
-                    this.#noteRefusal(pod, result?.why ?? 'the request was not sent', now);
+                    this.#errors.set(pod.uid, { why: result?.why ?? 'the request was not sent', since });
+                if (result?.kind !== 'ok' || loss === null)
+                    continue;
+                onDeleted(`${(0,workloads/* keyOf */.TN)(pod)} (${loss})`);
+                this.startedAt = now;
             }
             if (this.#errors.size > errorsBefore)
                 onError();
         }
-        return due.some(({ uid }) => this.#accepted.has(uid));
+        return pods.some(({ uid }) => this.#kept.has(uid)) || due.some(({ pod }) => this.#accepted.has(pod.uid));
     }
-    #noteRefusal(pod, why, now) {
-        const since = this.#errors.get(pod.uid)?.since ?? now;
-        this.#errors.set(pod.uid, { why, since });
-        if (this.#mode.keepsBlocked && isBudgetError(why) && now - since >= BLOCKED_SECONDS * 1000)
-            this.#kept.set(pod.uid, this.#explainRefusal(pod).cause);
+    #listDue(pods, view, now) {
+        const around = { ...view, budgets: this.#budgets, otherNodes: this.#otherNodes };
+        const hasAttachedVolume = pods.some((pod) => this.#otherNodes.mayAttachVolume(pod));
+        const removals = [];
+        this.#refused.clear();
+        for (const pod of pods) {
+            const fate = (0,pods_fate/* decideFate */.fG)(pod, this.#mode, around);
+            if (fate.kind === 'refused')
+                this.#refused.set(pod.uid, fate.why);
+            if (fate.kind === 'stays')
+                this.#kept.set(pod.uid, fate.why);
+            if (fate.kind !== 'evicted')
+                continue;
+            const isOverdue = !this.#isLeaving(pod) && this.#isBlockedSince(pod, now - pods_fate/* BLOCKED_SECONDS */.vX * 1000);
+            const isDeleted = isOverdue && fate.ifBlocked === 'deleted' && !(hasAttachedVolume && (0,workloads/* isLonghornPod */.P9)(pod));
+            const loss = fate.loss ?? (isDeleted ? this.#explainRefusal(pod).cause : null);
+            if (isOverdue && fate.ifBlocked === 'stays')
+                this.#kept.set(pod.uid, this.#explainRefusal(pod).cause);
+            else
+                removals.push({ pod, turn: fate.turn, isDeleted, loss });
+        }
+        if (this.#refused.size > 0)
+            return [];
+        return (0,pods_fate/* selectDue */.ZU)(removals, around).filter(({ pod }) => !this.#isLeaving(pod));
+    }
+    #isBlockedSince({ uid }, time) {
+        const error = this.#errors.get(uid);
+        return error !== undefined && isBudgetError(error.why) && error.since <= time;
+    }
+    adviseOn(delays) {
+        const fixes = new Set(delays.flatMap(({ fix }) => fix || []));
+        const blocked = delays.flatMap(({ pod, isBlocked }) => (isBlocked ? pod : []));
+        if (blocked.length === 0)
+            return [...fixes];
+        const edits = (0,advice/* adviseOnBudgets */.y9)(blocked, { budgets: this.#budgets, otherNodes: this.#otherNodes });
+        return [...fixes, ...edits, (0,advice/* offerBudgetOverride */.mo)()];
     }
     explainDelays(pods, isNodeReady, now) {
         const rank = (pod) => {
             if (this.#isLeaving(pod))
                 return 1;
-            return this.#errors.has(pod.uid) ? 0 : 2;
+            return this.#errors.has(pod.uid) || this.#refused.has(pod.uid) ? 0 : 2;
         };
         return pods
             .toSorted((a, b) => rank(a) - rank(b))
@@ -43372,29 +43624,23 @@ class Eviction {
         return (0,workloads/* isTerminating */.fy)(pod) || this.#accepted.has(pod.uid);
     }
     #explainRefusal(pod) {
+        const refusal = this.#refused.get(pod.uid);
+        if (refusal !== undefined)
+            return { pod, cause: `would be lost: it ${refusal}`, fix: (0,advice/* adviseOnBarePods */.A$)() };
         const error = this.#errors.get(pod.uid)?.why;
         if (error === undefined)
             return { pod, cause: 'not evicted yet', fix: '' };
-        const budgets = (0,scheduling/* findBudgets */.o$)(pod, this.#budgets);
-        if (budgets.length === 0 || !isBudgetError(error)) {
+        if ((0,scheduling/* findBudgets */.o$)(pod, this.#budgets).length === 0 || !isBudgetError(error)) {
             return { pod, cause: `eviction failed: ${error}`, fix: 'Resolve the eviction error, or delete the pod.' };
         }
-        const cause = `blocked by PodDisruptionBudget ${budgets.map(workloads/* keyOf */.TN).join(' and ')}`;
-        return { pod, cause, fix: adviseOnBudgets(pod, budgets), isBlocked: true };
+        const cause = `blocked by PodDisruptionBudget ${(0,advice/* describeBudgets */.c0)(pod, this.#budgets)}`;
+        return { pod, cause, fix: '', isBlocked: true };
     }
 }
 const isBudgetError = (why) => /disruption ?budget/i.test(why);
-function adviseOnBudgets(pod, [budget, ...others]) {
-    if (budget === undefined || others.length > 0)
-        return 'Make only one budget select the pod.';
-    const owner = budget.owner ?? (isLonghornPod(pod) ? pod.controller : null);
-    if (owner === null)
-        return 'Add a replica or relax the budget.';
-    return `The budget ${(0,workloads/* keyOf */.TN)(budget)} belongs to ${owner.kind} ${(0,workloads/* keyOf */.TN)({ ...pod, name: owner.name })}, whose operator would undo an edit, so add a replica or turn the budget off in that operator's settings.`;
-}
 function explainTermination(pod, isNodeReady, now) {
     if (!isNodeReady) {
-        const fix = `Bring the node back, or set ${(0,option_names/* optionValue */.TN)('drain', 'none')} for this run, which interrupts anything still running on it.`;
+        const fix = 'Bring the node back, or run this again: a node that is not Ready is not drained.';
         return { pod, cause: 'cannot terminate because the Node is not Ready', fix };
     }
     if (!(0,workloads/* isTerminating */.fy)(pod) || Date.parse(pod.deletionTimestamp) + CLEANUP_SECONDS * 1000 > now) {
@@ -43413,15 +43659,13 @@ function explainTermination(pod, isNodeReady, now) {
     }
     return { pod, cause: 'still terminating after its grace period', fix: 'Check the k3s log on the node.' };
 }
-function evictionCall({ namespace, name, uid }) {
-    const eviction = {
-        apiVersion: 'policy/v1',
-        kind: 'Eviction',
-        metadata: { namespace, name },
-        deleteOptions: { preconditions: { uid } },
-    };
-    const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
-    return { args: ['create', `--raw=${path}`, '--filename=-'], input: JSON.stringify(eviction) };
+function removalCall({ pod: { namespace, name, uid }, isDeleted }) {
+    const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
+    const deleteOptions = { preconditions: { uid } };
+    if (isDeleted)
+        return { args: ['delete', `--raw=${path}`, '--filename=-'], input: JSON.stringify(deleteOptions) };
+    const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { namespace, name }, deleteOptions };
+    return { args: ['create', `--raw=${path}/eviction`, '--filename=-'], input: JSON.stringify(eviction) };
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/drain/runner-pods.js
@@ -43590,6 +43834,8 @@ async function listWorkflowPods(servers, own) {
 
 
 
+
+
 const RUNNER_POLL_SECONDS = 5;
 const EVICTION_POLL_SECONDS = 2;
 const REGISTER_SECONDS = 60;
@@ -43609,8 +43855,9 @@ async function drain(servers, node, mode, options) {
     const invalid = selectorError(selected);
     if (invalid !== null)
         return (0,step_result/* failed */.g)(`${(0,option_names/* bareOption */.kx)('runner-selector')} is invalid: ${invalid}. Use a label selector such as app=runner.`);
+    const nodeDrain = new NodeDrain(servers, node, mode, options);
     const empty = async () => {
-        const emptied = await new NodeDrain(servers, node, mode, options).run();
+        const emptied = await nodeDrain.run();
         const awaited = emptied.ok && mode.stopsApi ? await awaitWorkflowPods(servers, node, options) : step_result.OK;
         return awaited.ok ? emptied : awaited;
     };
@@ -43618,18 +43865,24 @@ async function drain(servers, node, mode, options) {
     const drained = cordoned.ok
         ? await untilCancelled(signal, empty())
         : (0,step_result/* failed */.g)(`Could not cordon ${node}: ${cordoned.reason}.`);
-    if (drained.ok) {
-        return mode.takesCordon && state.cordon === 'foreign' ? adoptCordon(servers, node, options.run) : drained;
-    }
-    if (state.cordon !== 'none') {
+    let result = drained;
+    if (!drained.ok)
+        result = await undoDrain(servers, node, state, drained.reason, options);
+    else if (mode.takesCordon && state.cordon === 'foreign')
+        result = await adoptCordon(servers, node, options.run);
+    const { deletedPods } = nodeDrain;
+    return deletedPods.length === 0 ? result : { ...result, deletedPods };
+}
+async function undoDrain(servers, node, before, reason, options) {
+    if (before.cordon !== 'none') {
         await endHandover(servers, await (0,query/* runQuery */.GB)(servers, DNS_PODS));
-        return drained;
+        return (0,step_result/* failed */.g)(reason);
     }
     const uncordoned = await returnToService(servers, node, options);
     const status = uncordoned.ok
         ? 'The node was uncordoned.'
         : `The node may still be cordoned (${uncordoned.reason}). Run ${(0,quoting/* quoteWords */.AD)('kubectl', 'uncordon', node)}.`;
-    return (0,step_result/* failed */.g)(`${drained.reason} ${status}`);
+    return (0,step_result/* failed */.g)(`${reason} ${status}`);
 }
 function onNode(node) {
     return `--field-selector=spec.nodeName=${node}`;
@@ -43642,6 +43895,7 @@ function untilCancelled(signal, work) {
 const isFinal = (round) => 'ok' in round;
 const pauseAfter = (round) => (isFinal(round) ? 0 : round.pauseSeconds);
 class NodeDrain {
+    deletedPods = [];
     #servers;
     #node;
     #mode;
@@ -43650,6 +43904,7 @@ class NodeDrain {
     #startedAt;
     #eviction = null;
     #preparedAt = null;
+    #isRunner = (0,workloads/* createRunnerTest */.zA)([]);
     #lastReport = '';
     #notReadySince = null;
     constructor(servers, node, mode, options) {
@@ -43687,17 +43942,19 @@ class NodeDrain {
         const node = nodeQuery(this.#node);
         const all = podQuery(onNode(this.#node));
         const matching = runnerQuery(this.#options.runnerSelector, onNode(this.#node));
-        const results = await this.#servers.run(this.#mode.waits ? [node, all, matching] : [node, all]);
+        const results = await this.#servers.run([node, all, matching]);
         const states = node.parse(results[0]);
         const pods = all.parse(results[1]);
-        const selected = this.#mode.waits ? matching.parse(results[2]) : (0,known/* known */.eO)([]);
+        const selected = matching.parse(results[2]);
         if (states.kind === 'unknown')
             return states;
         if (pods.kind === 'unknown')
             return pods;
-        if (selected.kind === 'unknown')
+        if (selected.kind === 'unknown' && this.#mode.waits)
             return selected;
-        const awaited = pods.value.filter((pod) => this.#mode.waits && !(0,workloads/* isFinished */.$g)(pod) && ((0,workloads/* isWorkflowPod */.$E)(pod) || selected.value.includes((0,workloads/* keyOf */.TN)(pod))));
+        if (selected.kind === 'known')
+            this.#isRunner = (0,workloads/* createRunnerTest */.zA)(selected.value);
+        const awaited = pods.value.filter((pod) => this.#mode.waits && !(0,workloads/* isFinished */.$g)(pod) && this.#isRunner(pod));
         return (0,known/* known */.eO)({ state: states.value[0], pods: pods.value, runners: await observeRunners(this.#servers, awaited) });
     }
     async #advance({ state, pods, runners }) {
@@ -43737,6 +43994,11 @@ class NodeDrain {
         return { pauseSeconds: RUNNER_POLL_SECONDS };
     }
     async #empty(pods, state) {
+        const view = { isRunner: this.#isRunner, now: this.#options.clock() };
+        const charts = pods.filter(pods_fate/* isRunningHelm */.WK);
+        const jobs = pods.filter((pod) => (0,pods_fate/* isAwaited */.AJ)(pod, this.#mode, view) && !charts.includes(pod));
+        if (jobs.length > 0 && this.#eviction === null)
+            return this.#awaitJobs(jobs);
         if (this.#preparedAt === null) {
             const recorded = await this.#recordBaseline(pods, state);
             const hasDns = pods.some((pod) => (0,pods_dns/* isDnsPod */.Lu)(pod) && (0,workloads/* isEvictable */.ex)(pod));
@@ -43747,15 +44009,17 @@ class NodeDrain {
             if (hasDns)
                 return { pauseSeconds: 0 };
         }
-        const charts = pods.filter(workloads/* isRunningHelm */.WK);
         if (charts.length > 0)
             return this.#awaitHelm(charts, this.#preparedAt);
         if (this.#mode.keepsPods)
             return step_result.OK;
-        const leaving = pods.filter((pod) => !(this.#dns.keepsPods && (0,pods_dns/* isDnsPod */.Lu)(pod)));
-        const result = await this.#evict(leaving, state);
-        if (isFinal(result) && result.ok)
-            await this.#dns.afterEviction();
+        const leaving = pods.filter((pod) => !jobs.includes(pod) && !(this.#dns.keepsPods && (0,pods_dns/* isDnsPod */.Lu)(pod)));
+        const result = await this.#evict(leaving, state, view);
+        if (!isFinal(result) || !result.ok)
+            return result;
+        if (jobs.length > 0)
+            return this.#awaitJobs(jobs);
+        await this.#dns.afterEviction();
         return result;
     }
     async #recordBaseline(pods, { isServer }) {
@@ -43763,6 +44027,15 @@ class NodeDrain {
         const countsOtherNodes = isServer || becomesServer || this.#options.recovered.size > 0;
         const isNeeded = countsOtherNodes || pods.some((pod) => pod.ready && pod.controller !== null);
         return isNeeded ? recordBaseline(this.#servers, this.#node, this.#options, becomesServer) : step_result.OK;
+    }
+    #awaitJobs(pods) {
+        const { drainTimeoutSeconds } = this.#options;
+        const names = (0,workloads/* listObjects */.L)(pods.map(workloads/* keyOf */.TN));
+        if (this.#since(this.#startedAt) >= drainTimeoutSeconds) {
+            return (0,step_result/* failed */.g)(`Kubernetes Jobs were still running on ${this.#node} after ${(0,poll/* formatMinutes */.dp)(drainTimeoutSeconds)}: ${names}. ${(0,advice/* adviseOnJobs */.AJ)()}`);
+        }
+        this.#report(`Waiting for Kubernetes Jobs to finish on ${this.#node}: ${names}.`, drainTimeoutSeconds);
+        return { pauseSeconds: RUNNER_POLL_SECONDS };
     }
     async #awaitHelm(pods, since) {
         const { stepTimeoutSeconds } = this.#options;
@@ -43773,7 +44046,7 @@ class NodeDrain {
         this.#report(`Waiting for Helm to finish on ${this.#node}: ${names}.`);
         return { pauseSeconds: EVICTION_POLL_SECONDS };
     }
-    async #evict(pods, { ready }) {
+    async #evict(pods, { ready }, view) {
         const { clock, signal, stepTimeoutSeconds } = this.#options;
         if (this.#eviction === null) {
             if (!pods.some(workloads/* isEvictable */.ex))
@@ -43784,22 +44057,19 @@ class NodeDrain {
             this.#eviction = new Eviction(this.#servers, pods, this.#mode, otherNodes.value, this.#options);
         }
         const eviction = this.#eviction;
-        const remaining = eviction.remaining(pods);
+        const remaining = eviction.remaining(pods, view);
         const keptPods = eviction.describeKept(pods);
         if (remaining.length === 0)
             return keptPods.length === 0 ? step_result.OK : { ok: true, keptPods };
         const delays = () => eviction.explainDelays(remaining, ready, clock());
         const causes = () => (0,workloads/* listObjects */.L)(delays().map(({ pod, cause }) => `${(0,workloads/* keyOf */.TN)(pod)} (${cause})`));
         if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
-            const fixes = new Set(delays().flatMap(({ fix }) => fix || []));
-            if (delays().some(({ isBlocked }) => isBlocked)) {
-                fixes.add(`Or set ${(0,option_names/* optionValue */.TN)('drain', 'none')}, for one run only: it evicts no pod and waits for no runner job, on any node.`);
-            }
             const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (${(0,option_names/* bareOption */.kx)('step-timeout')})`;
-            return (0,step_result/* failed */.g)([`${summary}: ${causes()}.`, ...fixes].join(' '));
+            return (0,step_result/* failed */.g)([`${summary}: ${causes()}.`, ...eviction.adviseOn(delays())].join(' '));
         }
         const report = () => this.#report(`Waiting for pods to leave ${this.#node}: ${causes()}.`);
-        if (await eviction.evict(remaining, signal, report))
+        const onDeleted = (text) => void this.deletedPods.push(text);
+        if (await eviction.evict(remaining, view, { signal, onError: report, onDeleted }))
             return { pauseSeconds: 0 };
         report();
         return { pauseSeconds: EVICTION_POLL_SECONDS };
@@ -45920,6 +46190,7 @@ function createIntent(settings, run, io) {
         skipsRollout: rollout === 'none',
         host: settings.host,
         drain: settings.drain,
+        drainTimeoutSeconds: settings.drainTimeout,
         ignorePreflight: settings.ignorePreflight,
         forceUnreachable: settings.forceUnreachable,
         allowRollback: settings.allowRollback,
@@ -46094,8 +46365,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 124 modules
-var clients = __webpack_require__(55443);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 123 modules
+var clients = __webpack_require__(58806);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -46349,8 +46620,8 @@ function refuseRemainingSteps(steps) {
     return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }
 
-// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 15 modules
-var run_checks = __webpack_require__(95866);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 16 modules
+var run_checks = __webpack_require__(43835);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-lock.js
@@ -47540,16 +47811,27 @@ async function executeThroughApi(step, host, context) {
     const through = apiServersFor(facts, step.host);
     const watched = watchedServers(facts, step).map((server) => server.host);
     const result = await clients.cluster.executeStep(through, step, host.host.nodeName, watched);
-    if (result.ok && result.keptPods !== undefined) {
-        const message = `These pods stayed on ${step.host}, and were not restarted: ${(0,workloads/* listObjects */.L)(result.keptPods)}.`;
-        context.notes.push({ code: 'pods-stayed', message, hosts: [step.host] });
-    }
+    if (step.action === 'drain')
+        context.notes.push(...describePods(step, result));
     if (result.ok || !result.hasTimedOut)
         return result;
     if (step.action === 'await-workloads')
         return reportUnreadyWorkloads(step, result.reason, context);
     const cause = await findCauseOfTimeout(step, context);
     return (0,step_result/* failed */.g)(`${result.reason} ${cause}`);
+}
+function describePods({ host, ifLeft }, result) {
+    const notes = [];
+    if (result.ok && result.keptPods !== undefined) {
+        const effect = ifLeft === 'restarts' ? 'to restart with it' : 'and were not restarted';
+        const message = `These pods stayed on ${host}, ${effect}: ${(0,workloads/* listObjects */.L)(result.keptPods)}.`;
+        notes.push({ code: 'pods-stayed', message, hosts: [host] });
+    }
+    if (result.deletedPods !== undefined) {
+        const message = `As you allowed, these pods were deleted from ${host}: ${(0,workloads/* listObjects */.L)(result.deletedPods)}.`;
+        notes.push({ code: 'pods-deleted', message, hosts: [host] });
+    }
+    return notes;
 }
 function reportUnreadyWorkloads(step, reason, { notes }) {
     const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
@@ -51002,7 +51284,7 @@ class Progress {
 /* harmony import */ var _core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81042);
 /* harmony import */ var _engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10431);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55443);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58806);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87959);
 
 
@@ -51666,6 +51948,7 @@ const ANY_INTENT = {
     host: null,
     rollout: false,
     drain: 'none',
+    drainTimeoutSeconds: 0,
     forceUnreachable: false,
     allowRollback: false,
     head: '',
@@ -52316,7 +52599,7 @@ function needsInspection({ isOnlyMember, joinUrl, services }) {
 
 /***/ }),
 
-/***/ 95866:
+/***/ 43835:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -52349,14 +52632,22 @@ var hosts = __webpack_require__(99296);
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
 var known = __webpack_require__(19209);
+// EXTERNAL MODULE: ./lib/core/state/pods/advice.js
+var advice = __webpack_require__(28076);
+// EXTERNAL MODULE: ./lib/core/state/pods/fate.js
+var fate = __webpack_require__(64966);
 // EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
 var pods_workloads = __webpack_require__(71623);
+// EXTERNAL MODULE: ./lib/core/text/time.js
+var time = __webpack_require__(82850);
 // EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
 var scheduling = __webpack_require__(38846);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/text/sentences.js
 var sentences = __webpack_require__(84957);
+// EXTERNAL MODULE: ./lib/core/operations/step.js
+var step = __webpack_require__(79098);
 // EXTERNAL MODULE: ./lib/core/state/pods/dns.js
 var dns = __webpack_require__(58889);
 // EXTERNAL MODULE: ./lib/core/state/pods/node-changes.js
@@ -52367,10 +52658,15 @@ var node_changes = __webpack_require__(39316);
 
 
 
-function buildDisruptions(workloads, targets, changes) {
-    const selectedRunners = new Set(workloads.runners.kind === 'known' ? workloads.runners.value : []);
-    const isRunner = (pod) => selectedRunners.has((0,pods_workloads/* keyOf */.TN)(pod)) || (0,pods_workloads/* isWorkflowPod */.$E)(pod);
+
+
+const ENDS_ALL_PODS = { waits: false, overrides: step/* DRAIN_CHECKS */.r };
+function buildDisruptions(workloads, targets, changes, waits, now) {
+    const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(workloads.runners.kind === 'known' ? workloads.runners.value : []);
     const clusterPods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
+    const controllerOf = ({ namespace, controller }) => `${namespace} ${controller?.kind} ${controller?.name}`;
+    const byController = Map.groupBy(clusterPods, controllerOf);
+    const replicasOf = (pod) => (pod.controller && byController.get(controllerOf(pod))) ?? [pod];
     const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
     const budgets = (0,known/* valueOr */.dd)(workloads.budgets, []);
     const dnsPods = (0,dns/* readyDnsPods */.pt)(clusterPods, nodes);
@@ -52379,24 +52675,27 @@ function buildDisruptions(workloads, targets, changes) {
         const nodesAtDrain = (0,node_changes/* applyChanges */.YF)(nodes, changes.slice(0, target.earlierChanges ?? 0));
         const remaining = nodesAtDrain.filter(({ name }) => name !== target.node && !removedNodes.includes(name));
         const otherNodes = new scheduling/* Placement */.W(remaining, clusterPods, (0,known/* valueOr */.dd)(workloads.volumes, []));
+        const around = { budgets, otherNodes, isRunner, now };
         const isDnsPodMoved = (pod) => isEmptied(target) && !target.keepsDns && otherNodes.admits(pod);
         const keptDnsPods = dnsPods.every((pod) => pod.node === target.node && !isDnsPodMoved(pod)) ? dnsPods : [];
         const ownPods = clusterPods.filter((pod) => pod.node === target.node && (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isTerminating */.fy)(pod));
-        const isLeftToFinish = (pod) => isRunner(pod) || (target.isDrained && (0,pods_workloads/* isRunningHelm */.WK)(pod));
-        const affected = ownPods.filter((pod) => !isLeftToFinish(pod) && !(0,dns/* isReleased */.OZ)(pod) && !keptDnsPods.includes(pod));
-        const keptPods = affected.filter((pod) => (target.keepsTied && !otherNodes.admits(pod)) || (target.keepsBlocked && (0,scheduling/* isBlockedByBudget */.Pc)(pod, budgets)));
-        const evictedPods = affected.filter((pod) => !keptPods.includes(pod));
-        const pods = { clusterPods, runnerPods: ownPods.filter(isRunner), evictedPods, keptDnsPods, keptPods };
-        return { ...target, ...pods, workloads, removedNodes, otherNodes };
+        const runnerPods = ownPods.filter((pod) => waits && isRunner(pod));
+        const others = ownPods.filter((pod) => !runnerPods.includes(pod) && !(0,dns/* isReleased */.OZ)(pod) && !keptDnsPods.includes(pod));
+        const rules = target.isDrained ? { ...target, waits } : ENDS_ALL_PODS;
+        const fates = new Map(others.map((pod) => [pod, (0,fate/* decideFate */.fG)(pod, rules, around)]));
+        const evictedPods = others.filter((pod) => isExpectedToLeave(pod, fates.get(pod), budgets));
+        const pods = { clusterPods, runnerPods, fates, evictedPods, keptDnsPods };
+        return { ...target, ...pods, ...around, replicasOf, workloads, removedNodes };
     });
+}
+function isExpectedToLeave(pod, fate, budgets) {
+    return fate?.kind === 'evicted' && !(fate.ifBlocked === 'stays' && (0,scheduling/* isBlockedByBudget */.Pc)(pod, budgets));
+}
+function listPodsWith({ fates }, test) {
+    return [...fates].flatMap(([pod, fate]) => (test(fate) ? pod : []));
 }
 function isEmptied({ isDrained, keepsPods }) {
     return isDrained && !keepsPods;
-}
-function haveSameController(one, other) {
-    return (one.namespace === other.namespace &&
-        one.controller?.kind === other.controller?.kind &&
-        one.controller?.name === other.controller?.name);
 }
 
 ;// CONCATENATED MODULE: ./lib/core/preflight/pods/results.js
@@ -52406,6 +52705,14 @@ function warnIfAny(summary, items, fix) {
 }
 function failIfAny(summary, items, fix) {
     return warnIfAny(summary, items, fix).map((result) => ({ ...result, status: 'failure' }));
+}
+function refuseIfAny(summary, items, fix) {
+    return failIfAny(summary, items, fix).map((result) => ({ ...result, namesOverride: true }));
+}
+function reportStaying({ node, ifLeft }, pods) {
+    const stay = ifLeft === 'restarts' ? 'restart in place' : 'keep running';
+    const evidence = `Unless they have left by then, these pods ${stay} on ${node}: ${(0,pods_workloads/* listObjects */.L)(pods.map(pods_workloads/* keyOf */.TN))}.`;
+    return pods.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
 }
 function reportUnread(what, { why }, { isRequired = true } = {}) {
     const status = isRequired ? 'unknown' : 'warning';
@@ -52421,62 +52728,64 @@ function reportUnread(what, { why }, { isRequired = true } = {}) {
 
 
 
+
 function checkBudgets(disruption) {
-    const { pods, budgets } = disruption.workloads;
-    if (pods.kind === 'unknown')
-        return reportUnread('pods', pods, { isRequired: false });
-    if (budgets.kind === 'unknown')
-        return reportUnread('PodDisruptionBudgets', budgets, { isRequired: false });
-    if (disruption.keepsBlocked)
-        return reportKeptPods(disruption);
-    const blocked = findBlockedPods(disruption, budgets.value);
+    const { workloads, node, evictedPods } = disruption;
+    if (workloads.pods.kind === 'unknown')
+        return reportUnread('pods', workloads.pods, { isRequired: false });
+    if (workloads.budgets.kind === 'unknown')
+        return reportUnread('PodDisruptionBudgets', workloads.budgets, { isRequired: false });
+    const mayStay = listPodsWith(disruption, (fate) => fate.kind === 'evicted' && fate.ifBlocked === 'stays');
+    const staying = reportStaying(disruption, mayStay.filter((pod) => !evictedPods.includes(pod)));
+    const blocked = findBlockedPods(disruption, evictedPods.filter((pod) => !mayStay.includes(pod)));
+    if (disruption.overrides?.includes('disruption-budgets')) {
+        const pods = [...blocked.permanently.map(({ pod }) => pod), ...blocked.byDeadReplicas.keys(), ...blocked.forNow];
+        const summary = `These pods on ${node} are deleted if their budgets refuse for two minutes`;
+        return [...staying, ...warnIfAny(summary, pods.map(pods_workloads/* keyOf */.TN), 'They get their grace period.')];
+    }
+    const needsEdit = (pod) => !(0,pods_workloads/* isInstanceManager */.Ng)(pod) && (0,scheduling/* findBudgets */.o$)(pod, disruption.budgets).every(({ owner }) => owner === null);
+    const outlook = `Unless a controller relaxes the budget when the node is cordoned, the drain fails after ${(0,option_names/* bareOption */.kx)('step-timeout')}.`;
     return [
+        ...staying,
         ...reportPermanentBlocks(disruption, blocked),
         ...reportDeadReplicas(disruption, blocked),
-        ...warnIfAny(`PodDisruptionBudgets block the eviction of these pods from ${disruption.node}`, blocked.forNow, `Add a replica or relax the budget, or the drain fails after ${(0,option_names/* bareOption */.kx)('step-timeout')}. Ignore this if ` +
-            'a controller relaxes the budget when the node is cordoned.'),
+        ...warnIfAny(`PodDisruptionBudgets block the eviction of these pods from ${node}`, blocked.forNow.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)} allows no disruption)`), [outlook, ...(0,advice/* adviseOnBudgets */.y9)(blocked.forNow.filter(needsEdit), disruption)].join(' ')),
     ];
 }
-function findBlockedPods(disruption, budgets) {
+function findBlockedPods(disruption, pods) {
     const blocked = { permanently: [], byDeadReplicas: new Map(), forNow: [] };
-    for (const pod of disruption.evictedPods) {
-        const [budget, ...others] = (0,scheduling/* findBudgets */.o$)(pod, budgets);
+    for (const pod of pods) {
+        const [budget, ...others] = (0,scheduling/* findBudgets */.o$)(pod, disruption.budgets);
         if (budget === undefined)
             continue;
-        const names = [budget, ...others].map(pods_workloads/* keyOf */.TN).join(' and ');
+        const isBlocked = (0,scheduling/* isBlockedByBudget */.Pc)(pod, disruption.budgets);
         const cause = others.length > 0 ? 'overlap' : explainPermanentBlock(pod, budget, disruption);
-        if (cause !== null) {
-            blocked.permanently.push({ pod: (0,pods_workloads/* keyOf */.TN)(pod), cause: `${names} ${cause}` });
-            continue;
-        }
         const dead = listBlockingDeadReplicas(pod, budget, disruption);
-        if (dead.length > 0)
-            blocked.byDeadReplicas.set(`${(0,pods_workloads/* keyOf */.TN)(pod)} (${names})`, dead);
-        else if (budget.disruptionsAllowed === 0)
-            blocked.forNow.push(`${(0,pods_workloads/* keyOf */.TN)(pod)} (${names} allows no disruption)`);
+        const names = (0,advice/* describeBudgets */.c0)(pod, disruption.budgets);
+        if (isBlocked && budget.fault !== null)
+            blocked.permanently.push({ pod, cause: names });
+        else if (cause !== null)
+            blocked.permanently.push({ pod, cause: `${names} ${cause}` });
+        else if (dead.length > 0)
+            blocked.byDeadReplicas.set(pod, dead);
+        else if (isBlocked)
+            blocked.forNow.push(pod);
     }
     return blocked;
 }
-function reportKeptPods({ node, keptPods }) {
-    const evidence = `Unless they can leave by then, these pods keep running on ${node}: ${(0,pods_workloads/* listObjects */.L)(keptPods.map(pods_workloads/* keyOf */.TN))}.`;
-    return keptPods.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
-}
-function reportPermanentBlocks({ node, isRemoved }, { permanently }) {
+function reportPermanentBlocks(disruption, { permanently }) {
     const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
-    const effectOfNoDrain = isRemoved
-        ? 'ends the pods regardless'
-        : 'leaves the pods in place, and interrupts runner jobs under Compose';
-    return failIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => pod))} (${cause})`), 'Relax the budget until all these pods can be down at once. If the budget sets minAvailable, you can add ' +
-        `replicas on other nodes instead. Or set ${(0,option_names/* optionValue */.TN)('drain', 'none')} for one run, which ${effectOfNoDrain}.`).map((failure) => ({ ...failure, namesOverride: true }));
+    const pods = permanently.map(({ pod }) => pod);
+    return refuseIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${disruption.node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => (0,pods_workloads/* keyOf */.TN)(pod)))} (${cause})`), [...(0,advice/* adviseOnBudgets */.y9)(pods, disruption), (0,advice/* offerBudgetOverride */.mo)()].join(' '));
 }
-function reportDeadReplicas({ node }, { byDeadReplicas }) {
+function reportDeadReplicas(disruption, { byDeadReplicas }) {
     const deadNodes = [...new Set([...byDeadReplicas.values()].flat().map((pod) => pod.node))];
     const names = (0,lists/* listNames */.Zv)(deadNodes);
     const are = deadNodes.length === 1 ? 'is' : 'are';
-    return failIfAny(`Replicas on ${names}, which ${are} down, use up the PodDisruptionBudgets of these pods on ${node}`, [...byDeadReplicas.keys()], `Bring ${names} back, choose a node without such a replica, or relax the budget until the change is done.`);
+    return refuseIfAny(`Replicas on ${names}, which ${are} down, use up the PodDisruptionBudgets of these pods on ${disruption.node}`, [...byDeadReplicas.keys()].map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)})`), `Bring ${names} back, choose a node without such a replica, or relax the budget until the change is done. ${(0,advice/* offerBudgetOverride */.mo)()}`);
 }
 function explainPermanentBlock(pod, budget, disruption) {
-    const { workloads, clusterPods, otherNodes } = disruption;
+    const { workloads, replicasOf, otherNodes } = disruption;
     if (!pod.ready || workloads.nodes.kind === 'unknown')
         return null;
     const leaving = listReadyLeavingPods(budget, disruption);
@@ -52484,8 +52793,9 @@ function explainPermanentBlock(pod, budget, disruption) {
         return null;
     if (otherNodes.nodes.length === 0 && leaving.length > budget.slack)
         return 'needs it, and there is no other node';
-    const replicas = clusterPods.filter((each) => haveSameController(each, pod));
-    const coversAllReplicas = replicas.every((each) => covers(budget, each) || each.phase === 'Pending');
+    if (budget.slack <= 0 && isOnlyInstance(pod, budget, disruption))
+        return 'requires the only instance';
+    const coversAllReplicas = replicasOf(pod).every((each) => covers(budget, each) || each.phase === 'Pending');
     if (budget.owner !== null || !(0,pods_workloads/* isReplica */.Pk)(pod) || !coversAllReplicas)
         return null;
     if (budget.slack <= 0)
@@ -52497,10 +52807,16 @@ function explainPermanentBlock(pod, budget, disruption) {
     const fit = stuck.length === 1 ? 'fits' : 'fit';
     return `lets ${(0,sentences/* count */.U9)(budget.slack, 'pod')} be down, but ${stuck.length} ${fit} no other node: ${otherNodes.explain(first)}`;
 }
+function isOnlyInstance(pod, budget, { replicasOf, clusterPods }) {
+    const isStateful = pod.claims.length > 0 && pod.controller?.kind !== 'VirtualMachineInstance';
+    if (pod.controller !== null && !(0,pods_workloads/* isReplica */.Pk)(pod) && !isStateful)
+        return false;
+    return replicasOf(pod).length === 1 && clusterPods.every((each) => each === pod || !covers(budget, each));
+}
 function listStuckReplicas(pod, budget, disruption) {
-    const { node, clusterPods, otherNodes } = disruption;
+    const { node, replicasOf, otherNodes } = disruption;
     const isHereOrUnscheduled = (each) => each.node === node || each.node === '';
-    const replicas = clusterPods.filter((each) => haveSameController(each, pod) && isHereOrUnscheduled(each));
+    const replicas = replicasOf(pod).filter(isHereOrUnscheduled);
     const candidates = new Set([...listReadyLeavingPods(budget, disruption), ...replicas]);
     return [...candidates].filter((each) => !otherNodes.admits(each));
 }
@@ -52701,26 +53017,49 @@ function checkUnusedClaims(disruption, changes) {
     return warnIfAny(`${node} gets the taint ${taint}, and has the volumes of these claims, which no pod uses now`, unusedClaims, 'Give their pods a toleration for that taint, or the pods will stay Pending.');
 }
 function checkDuringDrain(disruption, displaced) {
-    const { workloads, node, clusterPods, evictedPods, otherNodes } = disruption;
+    const { workloads, node, evictedPods, otherNodes } = disruption;
     const hasFinalNode = (each) => displaced.every(({ placeable }) => placeable !== each);
-    const pods = evictedPods.filter((pod) => pod.controller !== null && !(0,pods_workloads/* hasRunnerOwner */.QP)(pod) && hasFinalNode(pod));
+    const isAnyRunner = (pod) => disruption.isRunner(pod) || (0,pods_workloads/* hasRunnerOwner */.QP)(pod);
+    const pods = evictedPods.filter((pod) => pod.controller !== null && !isAnyRunner(pod) && hasFinalNode(pod));
     const thisNode = (0,known/* valueOr */.dd)(workloads.nodes, []).find(({ name }) => name === node);
     const fitsThisNode = (set) => thisNode !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(set, (0,scheduling/* asReadyAndUncordoned */.uF)(thisNode)) === null;
     const scaleSets = (0,known/* valueOr */.dd)(workloads.scaleSets, []).filter((set) => fitsThisNode(set) && hasFinalNode(set));
     const pending = [...pods, ...scaleSets].filter((each) => !otherNodes.admits(each) && !otherNodes.lacksVolumeOf(each));
     const serving = pods.filter((pod) => pod.phase === 'Running' && pod.controller?.kind !== 'Job' && !(0,dns/* isDnsPod */.Lu)(pod));
-    const onlyReplicas = serving.filter((pod) => otherNodes.admits(pod) && !hasReplicaElsewhere(pod, clusterPods));
+    const onlyReplicas = serving.filter((pod) => !(0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.admits(pod) && !hasReplicaElsewhere(pod, disruption));
     return [
         ...warnIfAny(`These pods on ${node} currently fit no other node, so they stay Pending while it is cordoned`, pending.map((each) => `${(0,unschedulable/* describePlaceable */.l$)(each)} (${otherNodes.explain(each)})`), 'Add a node that can run them, or relax their scheduling constraints.'),
         ...warnIfAny(`These pods on ${node} have no replica on another node, so they are unavailable until their replacements start`, onlyReplicas.map(pods_workloads/* keyOf */.TN), 'If a short outage is not acceptable, run a second replica where that is possible.'),
     ];
 }
-function hasReplicaElsewhere(pod, clusterPods) {
+function hasReplicaElsewhere(pod, { replicasOf }) {
     const isServing = (other) => other.phase === 'Running' && !(0,pods_workloads/* isTerminating */.fy)(other);
-    return clusterPods.some((other) => other.node !== pod.node && isServing(other) && haveSameController(other, pod));
+    return replicasOf(pod).some((other) => other.node !== pod.node && isServing(other));
+}
+
+;// CONCATENATED MODULE: ./lib/core/state/pods/host-paths.js
+
+
+const SYSTEM_PARENT = /^\/(?:var(?:\/lib(?:\/rancher(?:\/k3s)?)?)?)?\/?$/;
+const SYSTEM_TREES = [
+    /^\/(?:proc|sys|dev|run|tmp|etc|boot|usr|s?bin|lib(?:64)?|opt\/cni|var\/(?:run|log))(?:\/|$)/,
+    /^\/var\/lib\/(?:kubelet|cni|calico|containerd|docker|rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
+];
+function listHostPaths({ pods, runners }, node) {
+    const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(runners.kind === 'known' ? runners.value : []);
+    const isSystem = (path) => [SYSTEM_PARENT, ...SYSTEM_TREES].some((each) => each.test(path));
+    return (0,known/* valueOr */.dd)(pods, []).flatMap((pod) => {
+        if (pod.node !== node || (0,pods_workloads/* isLonghornPod */.P9)(pod) || (0,pods_workloads/* isVolumeHelper */.J1)(pod))
+            return [];
+        const isData = pod.controller?.kind !== 'DaemonSet' && !isRunner(pod) && !(0,pods_workloads/* hasRunnerOwner */.QP)(pod);
+        return pod.hostPaths.filter((path) => !isSystem(path)).map((path) => ({ path, name: `pod ${(0,pods_workloads/* keyOf */.TN)(pod)}`, isData }));
+    });
 }
 
 ;// CONCATENATED MODULE: ./lib/core/preflight/pods/volumes.js
+
+
+
 
 
 
@@ -52734,32 +53073,53 @@ function checkVolumes(disruption, displaced) {
         return reportUnread('Nodes', nodes, { isRequired: isRemoved });
     if (pods.kind === 'unknown')
         return reportUnread('pods', pods, { isRequired: isRemoved });
-    const localVolumes = describeLocalVolumes(disruption, volumes.value, nodes.value, pods.value);
-    if (isRemoved) {
-        const override = (0,option_names/* formatIgnoreOption */.bz)('local-volumes');
-        const fix = `Move the data and delete the claims. To abandon the data, set ${override}.`;
-        const failures = failIfAny(`${node} is being removed, but these volumes exist only there`, localVolumes, fix);
-        return failures.map((failure) => ({ ...failure, namesOverride: true }));
-    }
+    const localVolumes = describeClaimedVolumes(disruption, volumes.value, pods.value);
+    if (isRemoved)
+        return checkRemoval(disruption, localVolumes);
     const rejectsPodsAfterwards = displaced.some((each) => each.node === node && each.placeable.claims.length > 0);
     const until = rejectsPodsAfterwards ? 'admits them again' : 'is uncordoned';
     return warnIfAny(`These volumes exist only on ${node}, so their pods cannot use them until it ${until}`, localVolumes, 'Plan for the downtime, or move the data to replicated storage.');
 }
-function describeLocalVolumes({ node, isRemoved, removedNodes, evictedPods }, volumes, nodes, allPods) {
+function checkRemoval(disruption, claimed) {
+    const { workloads, node } = disruption;
+    const retained = (0,known/* valueOr */.dd)(workloads.volumes, []).filter((volume) => volume.isReleased && volume.isRetained && existsOnlyHere(volume, disruption));
+    const paths = listHostPaths(workloads, node).filter(({ isData }) => isData);
+    const unclaimed = [
+        ...retained.map(({ name }) => `${name} (retained)`),
+        ...paths.map(({ path, name }) => `${path} (${name})`),
+    ];
+    const isDead = (0,known/* valueOr */.dd)(workloads.nodes, []).some(({ name, ready }) => name === node && !ready);
+    const summary = `${node} is being removed, but these volumes exist only there`;
+    return [
+        ...refuseIfAny(summary, isDead ? claimed : [...claimed, ...unclaimed], `Move the data, and delete the pods, claims and PersistentVolumes that still use it there. To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`),
+        ...warnIfAny(summary, isDead ? unclaimed : [], 'If the disk can still be read, copy them before you wipe it.'),
+        ...reportLonghornReplicas(disruption),
+    ];
+}
+function reportLonghornReplicas({ node, clusterPods }) {
+    if (!clusterPods.some((pod) => pod.node === node && (0,pods_workloads/* isInstanceManager */.Ng)(pod)))
+        return [];
+    const evidence = `The Longhorn replicas on ${node} leave the cluster with it. Longhorn rebuilds each from another replica, if a node has room. By default, it blocks a drain while ${node} has a volume's last healthy replica.`;
+    const fix = 'Keep the disk until Longhorn shows every volume as healthy, and then delete the node in Longhorn.';
+    return [{ status: 'warning', evidence, fix }];
+}
+function existsOnlyHere({ nodeAffinity }, { workloads, node, removedNodes }) {
+    const names = (0,lists/* namesOf */.eZ)((0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity ?? [], each)));
+    return names.includes(node) && names.every((name) => name === node || removedNodes.includes(name));
+}
+function describeClaimedVolumes(disruption, volumes, allPods) {
+    const { isRemoved, evictedPods, fates } = disruption;
     const ephemeralClaims = new Set(allPods.flatMap(({ namespace, ephemeralClaims }) => ephemeralClaims.map((name) => (0,pods_workloads/* keyOf */.TN)({ namespace, name }))));
-    const existsOnlyHere = ({ nodeAffinity, isHostPath }, users) => {
-        if (nodeAffinity === null)
-            return isHostPath && users.length > 0;
-        const names = nodes.filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity, each)).map(({ name }) => name);
-        return names.includes(node) && names.every((name) => name === node || removedNodes.includes(name));
-    };
+    const pods = isRemoved ? [...fates.keys()] : evictedPods;
     return volumes.flatMap((volume) => {
         const { claim } = volume;
         if (claim === null || ephemeralClaims.has((0,pods_workloads/* keyOf */.TN)(claim)))
             return [];
-        const users = evictedPods.filter((pod) => pod.namespace === claim.namespace && pod.claims.includes(claim.name));
-        const isAffected = isRemoved || users.length > 0;
-        if (!isAffected || !existsOnlyHere(volume, users))
+        const users = pods.filter((pod) => pod.namespace === claim.namespace && pod.claims.includes(claim.name));
+        if (!isRemoved && users.length === 0)
+            return [];
+        const isUsedHere = volume.nodeAffinity === null && volume.isHostPath && users.length > 0;
+        if (!isUsedHere && !existsOnlyHere(volume, disruption))
             return [];
         const details = [`claim ${(0,pods_workloads/* keyOf */.TN)(claim)}`, ...users.map((pod) => `pod ${(0,pods_workloads/* keyOf */.TN)(pod)}`)];
         return `${volume.name} (${details.join(', ')})`;
@@ -52777,8 +53137,11 @@ function describeLocalVolumes({ node, isRemoved, removedNodes, evictedPods }, vo
 
 
 
-function checkWorkloads(workloads, nodes, drain, changes = [], storageResults = []) {
-    const all = buildDisruptions(workloads, nodes, changes);
+
+
+
+function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, changes = [], storageResults = []) {
+    const all = buildDisruptions(workloads, nodes, changes, drain === 'wait', now);
     const losingPods = all.filter((each) => isEmptied(each) || each.isRemoved);
     const hasNodeChange = ({ node }) => changes.some((change) => change.node === node);
     const displaced = findDisplaced(workloads, all, changes);
@@ -52797,7 +53160,12 @@ function checkWorkloads(workloads, nodes, drain, changes = [], storageResults = 
             passed: 'No PodDisruptionBudget blocks an eviction.',
         },
         { code: 'bare-pods', targets: losingPods, check: checkBarePods, passed: 'No pod without a controller is evicted.' },
-        { code: 'jobs', targets: losingPods, check: checkJobs, passed: 'No Kubernetes Job is interrupted.' },
+        {
+            code: 'jobs',
+            targets: losingPods,
+            check: (each) => checkJobs(each, drainTimeoutSeconds),
+            passed: 'No Kubernetes Job is interrupted.',
+        },
         {
             code: 'pod-placement',
             targets: all.filter((each) => losingPods.includes(each) || hasNodeChange(each)),
@@ -52817,7 +53185,7 @@ function checkWorkloads(workloads, nodes, drain, changes = [], storageResults = 
             code: 'local-volumes',
             targets: losingPods,
             check: (each) => checkVolumes(each, displaced),
-            passed: 'No claimed local volume is affected.',
+            passed: 'No local volume is affected.',
         },
     ];
     return [...checks.flatMap((check) => runCheck(check, storageResults)), ...storageResults];
@@ -52840,21 +53208,35 @@ function checkRunners({ workloads, node, isDrained, runnerPods, evictedPods }) {
         return reportUnread('runner pods', workloads.runners, { isRequired: isDrained });
     if (workloads.pods.kind === 'unknown')
         return reportUnread('pods', workloads.pods, { isRequired: false });
-    const unselected = evictedPods.filter(pods_workloads/* hasRunnerOwner */.QP);
-    if (!isDrained) {
-        return warnIfAny(`${node} is not drained, so jobs in these runner pods may be interrupted`, [...runnerPods, ...unselected].map(pods_workloads/* keyOf */.TN), 'Only a Ready node that runs k3s is drained. Restore the node first, or wait until the jobs have ended.');
-    }
-    return warnIfAny(`These runner pods on ${node} do not match ${selector}, so they are evicted without a wait`, unselected.map(pods_workloads/* keyOf */.TN), `Set ${selector} to a label that all runner pods have.`);
+    return warnIfAny(`${node} is not drained, so jobs in these runner pods may be interrupted`, isDrained ? [] : [...runnerPods, ...evictedPods.filter(pods_workloads/* hasRunnerOwner */.QP)].map(pods_workloads/* keyOf */.TN), 'Only a Ready node that runs k3s is drained. Restore the node first, or wait until the jobs have ended.');
 }
-function checkBarePods({ workloads, node, evictedPods }) {
+const mayEndPods = ({ isDrained, keepsBlocked }) => isDrained && !keepsBlocked;
+const staysBecause = (why) => (fate) => fate.kind === 'stays' && fate.why === why;
+const isLostBecause = (loss) => (fate) => fate.kind === 'evicted' && fate.loss === loss;
+function checkBarePods(disruption) {
+    const { workloads, node, fates } = disruption;
     if (workloads.pods.kind === 'unknown')
-        return reportUnread('pods', workloads.pods);
-    return warnIfAny(`These pods on ${node} have no controller, so they are deleted and not recreated`, evictedPods.filter(({ controller }) => controller === null).map(pods_workloads/* keyOf */.TN), 'Run them from a Deployment or StatefulSet, or recreate them afterwards.');
+        return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
+    const refused = [...fates].flatMap(([pod, fate]) => (fate.kind === 'refused' ? `${(0,pods_workloads/* keyOf */.TN)(pod)} (${fate.why})` : []));
+    return [
+        ...refuseIfAny(`These pods on ${node} would be lost`, refused, (0,advice/* adviseOnBarePods */.A$)()),
+        ...warnIfAny(`These pods on ${node} have no controller, so they are deleted and not recreated`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.bare)).map(pods_workloads/* keyOf */.TN), 'Recreate them afterwards.'),
+        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.bare))),
+    ];
 }
-function checkJobs({ workloads, node, evictedPods }) {
+function checkJobs(disruption, waitSeconds) {
+    const { workloads, node, now } = disruption;
     if (workloads.pods.kind === 'unknown')
-        return reportUnread('pods', workloads.pods);
-    return warnIfAny(`These pods of Kubernetes Jobs on ${node} are interrupted`, evictedPods.flatMap((pod) => (pod.controller?.kind === 'Job' ? `${(0,pods_workloads/* keyOf */.TN)(pod)} (Job ${pod.controller.name})` : [])), 'Let the Jobs finish first. An interrupted Job starts again, or fails if it has reached its backoffLimit.');
+        return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
+    const secondsOf = (pod) => (now - pod.startedAt) / 1000;
+    const awaited = listPodsWith(disruption, ({ kind }) => kind === 'awaited').filter((pod) => !(0,fate/* isRunningHelm */.WK)(pod));
+    return [
+        ...refuseIfAny(`These Jobs on ${node} have already run for longer than the drain would wait (${(0,option_names/* bareOption */.kx)('drain-timeout')})`, awaited
+            .filter((pod) => secondsOf(pod) > waitSeconds)
+            .map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,time/* formatAge */.nV)(secondsOf(pod))})`), (0,advice/* adviseOnJobs */.AJ)()),
+        ...warnIfAny(`These Jobs on ${node} are interrupted`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.job)).map(pods_workloads/* keyOf */.TN), 'An interrupted Job starts again, or fails if it has reached its backoffLimit.'),
+        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.job))),
+    ];
 }
 
 // EXTERNAL MODULE: ./lib/core/preflight/ports.js
@@ -53239,23 +53621,16 @@ var volumes = __webpack_require__(13890);
 
 
 
+
 const RESERVE_BYTES = 512 * 2 ** 20;
 const EVICTION_THRESHOLD = 0.05;
 const LARGE_BYTES = 2 ** 30;
-const SYSTEM_PARENT = /^\/(?:var|var\/lib)?\/?$/;
-const SYSTEM_TREES = [
-    /^\/(?:proc|sys|dev|run|tmp|etc|boot|usr|s?bin|lib(?:64)?|opt\/cni|var\/(?:run|log))(?:\/|$)/,
-    /^\/var\/lib\/(?:kubelet|cni|calico|containerd|docker|rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
-];
-function isSystemPath(path) {
-    return SYSTEM_PARENT.test(path) || SYSTEM_TREES.some((tree) => tree.test(path));
-}
 const describeUse = ({ path, name }) => `${path} (${name})`;
 function listContainerChanges(scope) {
     return scope.changing.flatMap((host) => {
         const start = scope
             .stepsOf(host)
-            .findLast((step) => step.action === 'start-service' || step.action === 'restart-service');
+            .findLast((step) => step.action === 'start-service' || step.action === 'restart-service' || step.action === 'run-command');
         const roleWithData = host.current?.storage?.holder ?? null;
         if (start === undefined || roleWithData === null)
             return [];
@@ -53268,26 +53643,24 @@ function listContainerChanges(scope) {
 function listPathUses(workloads, { host }) {
     const node = host.nodeName ?? host.name;
     const pods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => pod.node === node);
-    const hostPaths = pods.flatMap((pod) => pod.hostPaths
-        .filter((path) => !isSystemPath(path))
-        .map((path) => ({ path, name: `pod ${(0,pods_workloads/* keyOf */.TN)(pod)}`, isClaimed: false, isCertain: false })));
+    const hostPaths = listHostPaths(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
     return [...listVolumePaths(workloads, node, pods), ...hostPaths];
 }
 function listVolumePaths(workloads, node, pods) {
     const usedClaims = pods.flatMap((pod) => pod.claims.map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name })));
     const ephemeralClaims = pods.flatMap((pod) => pod.ephemeralClaims.map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name })));
-    return (0,known/* valueOr */.dd)(workloads.volumes, []).flatMap(({ name, path, claim, nodeAffinity }) => {
+    return (0,known/* valueOr */.dd)(workloads.volumes, []).flatMap(({ name, path, claim, isRetained, nodeAffinity }) => {
         const nodes = nodeAffinity && (0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity, each));
         const mayBeHere = !nodes || nodes.some((each) => each.name === node);
         if (path === '' || !mayBeHere)
             return [];
         if (claim === null)
-            return { path, name: `volume ${name}`, isClaimed: false, isCertain: false };
+            return { path, name: `volume ${name}`, isClaimed: false, isData: isRetained, isCertain: false };
         const key = (0,pods_workloads/* keyOf */.TN)(claim);
         if (ephemeralClaims.includes(key))
             return [];
         const isCertain = nodes?.length === 1 || usedClaims.includes(key);
-        return { path, name: `volume ${name}, claim ${key}`, isClaimed: true, isCertain };
+        return { path, name: `volume ${name}, claim ${key}`, isClaimed: true, isData: true, isCertain };
     });
 }
 function checkNodeStorage(change, workloads, evidence) {
@@ -53325,15 +53698,17 @@ function checkSpace({ host: { name }, role }, copy) {
     return result('warning', [name], `${name} is down while ${(0,hosts/* formatBytes */.z3)(bytes)} of local-path volumes are copied. ` +
         `The originals stay in ${volumes/* RETIRED_STORAGE */.eE}.`, `To reclaim that space afterwards, run "${reclaimCommand}" there.`);
 }
-function checkLosses({ host: { name }, role, isRestart }, uses, { lostPaths, lostImages }) {
+function checkLosses({ host, role, isRestart }, uses, { lostPaths, lostImages }) {
+    const { name } = host;
     const lost = uses.filter((use) => lostPaths.some(({ path, isEmpty }) => path === use.path && (use.isCertain || !isEmpty)));
-    const lostVolumes = lost.filter((use) => use.isClaimed).map(describeUse);
-    const lostFiles = lost.filter((use) => !use.isClaimed).map(describeUse);
+    const blocks = (use) => use.isClaimed || (use.isData && (0,preflight_scope/* isRunning */.W_)(host));
+    const lostVolumes = lost.filter(blocks).map(describeUse);
+    const lostFiles = lost.filter((use) => !blocks(use)).map(describeUse);
     const needsMount = lost.some(({ path }) => (0,volumes/* isWithin */.UO)(path, volumes/* STORAGE */.O3));
     const move = needsMount
         ? 'Move the data to a mount that both Compose services have at that path, and recreate the container.'
         : `Move the data to a local-path volume in ${volumes/* STORAGE */.O3}.`;
-    const release = needsMount ? '' : ' Then delete the old claim and its PersistentVolume.';
+    const release = needsMount ? '' : ' Then delete the pods, claims and PersistentVolumes that still use the old path.';
     const loss = isRestart
         ? `A restart can recreate the ${role} container on ${name}, which deletes`
         : `The ${role} container on ${name} will not have`;
@@ -53536,10 +53911,8 @@ async function checkHostsAndPods(scope, clients, builds) {
     const reading = affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : pods_workloads/* NO_WORKLOADS */.Lw;
     const measuring = Promise.all([reading, builds && checkingHosts]).then(([all]) => checkStorage(scope, all, clients));
     const [hostResults, workloads, storageResults] = await Promise.all([checkingHosts, reading, measuring]);
-    return [
-        ...hostResults,
-        ...checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges, storageResults),
-    ];
+    const settings = { ...facts.state.intent, now: clients.clock() };
+    return [...hostResults, ...checkWorkloads(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults)];
 }
 async function checkHosts(scope, clients, builds) {
     const builtStarts = builds ? await inspectStarts(scope, clients, { builds: true }) : null;
@@ -53658,7 +54031,7 @@ async function mayBeRunning(facts, { nodeName, url }, { hosts }) {
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19209);
 /* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(83474);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
-/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95866);
+/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43835);
 /* harmony import */ var _shared_queries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65578);
 
 

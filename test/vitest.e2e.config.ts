@@ -51,7 +51,7 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   // It compares a host's files with those that each tool would write.
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
-const FULL_SUITE_ONLY = ['cluster', 'collection-hosts', 'fitness', 'test-fleet'];
+const FULL_SUITE_ONLY = ['cluster', 'collection-hosts', 'fitness', 'recreate', 'test-fleet'];
 
 const selected = selectedTools(process.env.FLEET_ROLE_TOOLS ?? '');
 const isFullSuite = selected !== null;

@@ -6,7 +6,15 @@ import { crashingRelease, Mirror, standInRelease } from '../helpers/mirror.js';
 import { guideRecipeInputs } from '../helpers/playbooks.js';
 import { validStatus } from '../helpers/status-schema.js';
 import type { Fleet } from '../test-fleet/fleet.js';
-import { DEPLOYMENTS, STATEFUL_SETS, slowDeployment, statefulSet } from '../test-fleet/workloads.js';
+import {
+  DEPLOYMENTS,
+  JOB,
+  PODS,
+  STATEFUL_SETS,
+  singlePod,
+  slowDeployment,
+  statefulSet,
+} from '../test-fleet/workloads.js';
 import { nodeStates, whileWriting } from './api-writer.js';
 import { dnsDeployment, dnsPods, provideDnsImage, whileWatchingDns } from './cluster-dns.js';
 import { instances, restartedSince } from './host-state.js';
@@ -199,16 +207,19 @@ if (!real) {
 }
 
 /**
- * Starts three pods on mini-3. `db` has a local volume and a budget that allows no eviction, `photos` has only the
- * volume, and `broker` only such a budget. Returns a function that lists the pods with their UIDs.
+ * Starts five pods on mini-3. `db` has a local volume and a budget that allows no eviction, `photos` has only the
+ * volume, and `broker` only such a budget. `shell` has no controller, and `backup` runs a Job. Returns a function that
+ * lists the pods with their UIDs.
  */
 async function startPodsThatCannotLeave() {
   const kubectl = (words: string) => fleet.machine('mini-1').run(`k3s kubectl ${words}`);
-  const names = ['db', 'photos', 'broker'];
+  const names = ['db', 'photos', 'broker', 'shell', 'backup'];
   // Each volume is created where its pod first runs, so nothing but the volume ties the pod to that node.
   await kubectl('cordon mini-1 mini-2 mini-4');
   for (const name of ['db', 'photos']) await fleet.create(STATEFUL_SETS, statefulSet(name));
   await fleet.deploy('broker', 'mini-3');
+  await fleet.create(PODS, singlePod('shell', { restartPolicy: 'Never' }));
+  await fleet.create(PODS, singlePod('backup', { restartPolicy: 'Never' }, {}, JOB));
   for (const name of names) await fleet.until(`${name} is ready`, async () => (await readyPods(fleet, name)) === 1);
   await kubectl('uncordon mini-1 mini-2 mini-4');
   for (const name of ['db', 'broker']) {
@@ -217,7 +228,8 @@ async function startPodsThatCannotLeave() {
   }
   return {
     list: () => Promise.all(names.map((name) => fleet.pods(name))),
-    remove: () => kubectl('delete --wait=false pdb/db pdb/broker statefulset/db statefulset/photos deployment/broker'),
+    remove: () =>
+      kubectl('delete --wait=false pdb/db pdb/broker statefulset/db statefulset/photos deployment/broker pod/backup'),
   };
 }
 
@@ -230,7 +242,7 @@ stage('a stalled release restarts each node once, and spares a job, a replica an
     const run = await expectMergeToUpgrade(upgrading, proposal, version, { onOutput });
     expect(run.leftInTemp).toEqual([]);
     expect(run.summary.replaceAll('`', '')).toMatch(
-      /stayed on mini-3.*default\/broker-\S+ \(blocked by.*default\/db-0 \(fits no.*default\/photos-0 \(fits no/,
+      /stayed on mini-3.*backup \(runs a Job.*broker-\S+ \(blocked by.*db-0 \(fits no.*photos-0 \(fits no.*shell \(has no/,
     );
   });
   expect(fewest).toBe(1);
@@ -239,6 +251,17 @@ stage('a stalled release restarts each node once, and spares a job, a replica an
   expect(starts.trim().split('\n')).toEqual(['started', 'started']);
   await staying.remove();
   await expectUpgraded(oldVersion, version);
+});
+
+stage('a move is refused for the pod without a controller, and changes no node', async () => {
+  const [running, shell] = [await instances(fleet, tool), await fleet.pods('shell')];
+  const run = await managed.dispatch({ 'mini-3': 'agent', 'mini-4': 'server' }, upgrading.inputs);
+  expectRefusal(run, 'preflight', ['mini-3']);
+  expect(run.summary.replaceAll('`', '')).toMatch(/bare-pods failed.*default\/shell \(has no controller\)/);
+  expect([await instances(fleet, tool), await fleet.pods('shell')]).toEqual([running, shell]);
+  expect((await nodeStates(fleet)).filter(({ cordoned }) => cordoned)).toEqual([]);
+  await fleet.machine('mini-1').run('k3s kubectl delete pod shell');
+  expectResult(await managed.dispatch({}, upgrading.inputs), 'unchanged');
 });
 
 // With real k3s there is only one next release, and the merge above has installed it.

@@ -118,6 +118,16 @@ export function podTemplate(app: string, container: object = {}, spec: object = 
   return { selector: { matchLabels: { app } }, template };
 }
 
+/** A pod without a controller. With an `owner` of that kind, it stands for a controller's pod. */
+export function singlePod(name: string, spec: object, container: object = {}, owner?: object): object {
+  const { template } = podTemplate(name, container, spec);
+  const ownerReferences = owner && [{ name, uid: '1', controller: true, ...owner }];
+  return { metadata: { ...template.metadata, name, ownerReferences }, spec: template.spec };
+}
+
+/** The fleet's API server has no Jobs, so a pod with this owner stands for a Job's. */
+export const JOB = { apiVersion: 'batch/v1', kind: 'Job' };
+
 /** Two replicas on different nodes, each of which takes this long to become ready. It has no budget. */
 export function slowDeployment(name: string, initialDelaySeconds: number): object {
   const term = { labelSelector: { matchLabels: { app: name } }, topologyKey: 'kubernetes.io/hostname' };

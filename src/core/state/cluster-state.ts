@@ -45,6 +45,8 @@ export interface Intent {
   readonly review?: Review | undefined;
   /** Whether a drain waits for runner jobs, evicts them at once, or is skipped. */
   readonly drain: 'wait' | 'evict' | 'none';
+  /** How long such a wait may take. */
+  readonly drainTimeoutSeconds: number;
   /** The codes of the preflight checks that do not block this run. */
   readonly ignorePreflight?: readonly string[];
   /** Allow the removal of an unreachable server. */

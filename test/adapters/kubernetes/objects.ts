@@ -36,8 +36,16 @@ export function putBudget(
   });
 }
 
+/** What `checkWorkloads` needs of a run's settings, at the present time. */
+export const drainSettings = (drain = 'wait') => ({ drain, drainTimeoutSeconds: 3600, now: Date.now() });
+
+/** The status of a pod that the kubelet accepted so many seconds ago. */
+export const startedAgo = (seconds: number) => ({ startTime: new Date(Date.now() - seconds * 1000).toISOString() });
+
 export const READY = { conditions: [{ type: 'Ready', status: 'True' }] };
 export const waiting = (reason: string) => ({ containerStatuses: [{ state: { waiting: { reason } } }] });
+
+export const CRASHING = { conditions: [{ type: 'Ready', status: 'False' }], ...waiting('CrashLoopBackOff') };
 
 /** A pod of k3s's CoreDNS Deployment. `name` is `coredns-HASH-DIGIT`. */
 export function putDnsPod(cluster: MemoryCluster, name: string, nodeName: string, status: object = READY): void {

@@ -32,7 +32,7 @@ export function planEtcdMigration(host: HostFacts): HostPlan {
     const message = `${host.name} is still on SQLite after a restart to migrate it to etcd. Remove the setting that prevents the migration, such as cluster-init: false or K3S_DATASTORE, then run this again.`;
     return refuseHost({ code: 'obstacle', message, hosts: [host.name] });
   }
-  if (!host.isDrained) return proceed([step(host, host.drainAction, why)]);
+  if (!host.isDrained) return proceed([step(host, host.drainForRestart, why)]);
   const { tlsSans } = host.host;
   return proceed([
     // Once the server is prepared, any start migrates it, even that of a reboot. So the backup comes first.

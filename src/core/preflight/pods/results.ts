@@ -1,5 +1,5 @@
 import type { Unknown } from '#core/state/observed/known.js';
-import { listObjects } from '#core/state/pods/workloads.js';
+import { type DisruptedNode, keyOf, listObjects, type Pod } from '#core/state/pods/workloads.js';
 import type { CheckResult } from '../check.js';
 
 /** What a check finds on one node. `checkWorkloads` adds the code of the check and the name of the host. */
@@ -13,6 +13,18 @@ export function warnIfAny(summary: string, items: readonly string[], fix: string
 /** A failure that lists `items` after the summary, or nothing if there are no items. */
 export function failIfAny(summary: string, items: readonly string[], fix: string): readonly NodeResult[] {
   return warnIfAny(summary, items, fix).map((result) => ({ ...result, status: 'failure' }));
+}
+
+/** The same, where `fix` names the override together with its effect. */
+export function refuseIfAny(summary: string, items: readonly string[], fix: string): readonly NodeResult[] {
+  return failIfAny(summary, items, fix).map((result) => ({ ...result, namesOverride: true }));
+}
+
+/** A pass that names the pods that a drain leaves in place, or nothing if there are none. */
+export function reportStaying({ node, ifLeft }: DisruptedNode, pods: readonly Pod[]): readonly NodeResult[] {
+  const stay = ifLeft === 'restarts' ? 'restart in place' : 'keep running';
+  const evidence = `Unless they have left by then, these pods ${stay} on ${node}: ${listObjects(pods.map(keyOf))}.`;
+  return pods.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
 }
 
 /**

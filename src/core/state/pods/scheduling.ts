@@ -69,8 +69,8 @@ export function findBudgets(pod: Pod, budgets: readonly DisruptionBudget[]): rea
 
 /** Whether the budgets refuse the pod's eviction now. The Eviction API refuses any pod that has several. */
 export function isBlockedByBudget(pod: Pod, budgets: readonly DisruptionBudget[]): boolean {
-  const own = findBudgets(pod, budgets);
-  return own.length > 1 || own[0]?.disruptionsAllowed === 0;
+  const [budget, ...others] = findBudgets(pod, budgets);
+  return others.length > 0 || (budget?.disruptionsAllowed === 0 && (pod.ready || !budget.exemptsUnready));
 }
 
 /** The node once it is Ready and uncordoned, and Kubernetes has removed the taints for such conditions. */

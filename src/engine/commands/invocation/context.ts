@@ -81,6 +81,7 @@ export function createIntent(settings: Settings, run: Pick<Intent, 'mode' | 'hea
     skipsRollout: rollout === 'none',
     host: settings.host,
     drain: settings.drain,
+    drainTimeoutSeconds: settings.drainTimeout,
     ignorePreflight: settings.ignorePreflight,
     forceUnreachable: settings.forceUnreachable,
     allowRollback: settings.allowRollback,

@@ -23,6 +23,7 @@ const ANY_INTENT: Intent = {
   host: null,
   rollout: false,
   drain: 'none',
+  drainTimeoutSeconds: 0,
   forceUnreachable: false,
   allowRollback: false,
   head: '',

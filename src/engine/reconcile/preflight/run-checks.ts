@@ -103,10 +103,8 @@ async function checkHostsAndPods(scope: Scope, clients: Clients, builds: boolean
   // A build takes disk space, so only a run without builds measures the storage beside the other checks.
   const measuring = Promise.all([reading, builds && checkingHosts]).then(([all]) => checkStorage(scope, all, clients));
   const [hostResults, workloads, storageResults] = await Promise.all([checkingHosts, reading, measuring]);
-  return [
-    ...hostResults,
-    ...checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges, storageResults),
-  ];
+  const settings = { ...facts.state.intent, now: clients.clock() };
+  return [...hostResults, ...checkWorkloads(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults)];
 }
 
 async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {

@@ -4,7 +4,7 @@ import { checkWorkloads } from '#core/preflight/pods/workloads.js';
 import { Scope } from '#core/preflight/scope.js';
 import { known } from '#core/state/observed/known.js';
 import { FakeCluster, N1 } from '../../../adapters/kubernetes/fake-cluster.js';
-import { putDnsPod, putPod, READY, waiting } from '../../../adapters/kubernetes/objects.js';
+import { drainSettings, putDnsPod, putPod, READY, waiting } from '../../../adapters/kubernetes/objects.js';
 import { observedBase, toolEdit } from '../../../helpers/tool-edit.js';
 import { INTENT } from '../../../model/requests.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../../../model/run.js';
@@ -50,7 +50,7 @@ function volume(name: string) {
 }
 
 async function findings(nodes, changes = []) {
-  return checkWorkloads(await cluster.api().observeWorkloads([N1]), nodes, 'evict', changes)
+  return checkWorkloads(await cluster.api().observeWorkloads([N1]), nodes, drainSettings('evict'), changes)
     .filter(({ status, evidence }) => status !== 'pass' && !evidence.includes('no replica on another'))
     .map(({ code, status, evidence }) => `${code} ${status}: ${evidence}`)
     .join('\n');
@@ -114,7 +114,7 @@ describe('a move', () => {
 
   test('judges a runner without a scale set by its pod', async () => {
     pod('runner', ARM, 'Runner');
-    expect(await move()).toMatch(/^pod-placement failure: .*apps\/runner/);
+    expect(await move()).toMatch(/^pod-placement failure: .*apps\/runner/m);
   });
 
   test.each([

@@ -21,7 +21,11 @@ const volume = (more = {}) => ({
   volumes: known([{ name: 'pv', claim: { namespace: 'a', name: 'db' }, nodeAffinity: on('n4'), path: '/d', ...more }]),
 });
 const DAEMON = { namespace: 'a', name: 'p', node: 'n4', labels: {}, controller: { kind: 'DaemonSet', name: 'p' } };
-const daemon = (path: string) => ({ pods: known([{ ...DAEMON, claims: [], ephemeralClaims: [], hostPaths: [path] }]) });
+const daemon = (path: string, more = {}) => ({
+  pods: known([{ ...DAEMON, claims: [], ephemeralClaims: [], hostPaths: [path], ...more }]),
+});
+/** Between the runs of a CronJob, only a finished pod shows its directory. */
+const backups = (path: string) => daemon(path, { controller: { kind: 'Job', name: 'p' }, phase: 'Succeeded' });
 const lost = (path = '/d', isEmpty = false) => ({ lostPaths: [{ path, isEmpty }] });
 const space = (used: number, free: number, total = 20) => ({
   copy: { bytes: used * GIB, freeBytes: free * GIB, totalBytes: total * GIB, reclaimCommand: 'reclaim' },
@@ -69,13 +73,16 @@ test.each([
     'an unused claim that stays behind',
     lost(),
     volume(),
-    /^local-volumes blocks.*\/d \(volume pv, claim a\/db\).*delete the old claim/,
+    /^local-volumes blocks.*\/d \(volume pv, claim a\/db\).*delete the pods, claims and PersistentVolumes/,
   ],
   ["another node's claim", lost(), volume({ nodeAffinity: on('n1') }), null],
   ['a claim for any node, with files here', lost(), volume({ nodeAffinity: null }), /^local-volumes blocks/],
   ['a claim for any node, without files here', lost('/d', true), volume({ nodeAffinity: null }), null],
   ['a released volume', lost(), volume({ claim: null }), /^local-volumes none/],
-  ["a pod's own directory", lost(), daemon('/d'), /^local-volumes none.*pod a\/p.*A cache needs no action/],
+  ['a retained volume', lost(), volume({ claim: null, isRetained: true }), /^local-volumes blocks.*volume pv/],
+  ['an empty retained volume', lost('/d', true), volume({ claim: null, isRetained: true }), null],
+  ["a CronJob's directory", lost(), backups('/d'), /^local-volumes blocks.*\/d \(pod a\/p\)/],
+  ["a DaemonSet's directory", lost(), daemon('/d'), /^local-volumes none.*pod a\/p.*A cache needs no action/],
   ["a pod's empty scratch directory", lost('/d', true), daemon('/d'), null],
   ["the node's logs", lost('/var/log/pods'), daemon('/var/log/pods'), null],
   ['an imported image', { lostImages: ['app:1'] }, {}, /^local-volumes none.*app:1/],
@@ -155,9 +162,11 @@ test('only status limits the time for measuring volumes', async () => {
 test.each([
   ['a claim', volume(), [], 'blocks'],
   ['an abandoned claim', volume(), ['local-volumes'], 'ignored'],
-  ["a pod's own directory", daemon('/d'), [], 'none'],
-])("a restart names %s in the container's layer", async (_, workloads, ignorePreflight, effect) => {
-  const request = { mode: 'restart', host: 'n4', clusters: [], ansibleRun: null };
+  ["a DaemonSet's directory", daemon('/d'), [], 'none'],
+  ["a CronJob's directory", backups('/d'), [], 'blocks'],
+  ['what a command may delete', backups('/d'), [], 'blocks', true],
+])("a restart names %s in the container's layer", async (_, workloads, ignorePreflight, effect, usesCommand) => {
+  const request = { mode: 'restart', host: 'n4', clusters: [], ansibleRun: null, usesCommand };
   const intent = { ignorePreflight, mode: 'restart', host: 'n4', maintenance: request };
   const { assess, clients } = setUp({ roles: STEADY, evidence: lost(), workloads, intent });
   const { results } = (await planWithPreflight(await assess(), clients)).preflight;

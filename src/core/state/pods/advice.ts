@@ -1,0 +1,68 @@
+// Advice on the pods that stop a drain, which preflight and the drain both give. It names the lasting fix first, and
+// then the override for one run.
+
+import { formatIgnoreOption } from '#core/messages/option-names.js';
+import type { Surroundings } from './fate.js';
+import { findBudgets } from './scheduling.js';
+import { type DisruptionBudget, isInstanceManager, isReplica, keyOf, listObjects, type Pod } from './workloads.js';
+
+export function adviseOnBarePods(): string {
+  return `Run such a pod from a Deployment or StatefulSet, or delete it. To let the drain delete it, set ${formatIgnoreOption('bare-pods')}.`;
+}
+
+export function adviseOnJobs(): string {
+  return `Retry when they have finished. To interrupt them, set ${formatIgnoreOption('jobs')}.`;
+}
+
+export function offerBudgetOverride(): string {
+  return `To let the drain delete the pods in spite of their budgets, set ${formatIgnoreOption('disruption-budgets')}.`;
+}
+
+type BudgetView = Pick<Surroundings, 'budgets' | 'otherNodes'>;
+
+/** An edit, as the words before and after the names of the objects that need it. */
+type Edit = readonly [before: string, object: string, after: string];
+
+/** The edits that would let these pods leave, which their budgets block. Each kind of edit is given once. */
+export function adviseOnBudgets(pods: readonly Pod[], view: BudgetView): readonly string[] {
+  const edits = Map.groupBy(
+    pods.map((pod) => chooseEdit(pod, view)),
+    ([before, , after]) => `${before}\0${after}`,
+  );
+  return [...edits].map(([words, group]) =>
+    words.split('\0').join(listObjects([...new Set(group.map(([, object]) => object))])),
+  );
+}
+
+function chooseEdit(pod: Pod, { budgets, otherNodes }: BudgetView): Edit {
+  const [budget, ...others] = findBudgets(pod, budgets);
+  if (budget === undefined || others.length > 0) return ['Make only one budget select ', keyOf(pod), '.'];
+  const name = keyOf(budget);
+  if (isInstanceManager(pod)) {
+    const fix = 'Give each volume a replica on another node, or change the setting node-drain-policy.';
+    return ['Longhorn keeps the budget ', name, ` while a volume is attached there or has no other replica. ${fix}`];
+  }
+  if (budget.owner !== null) {
+    const owner = `${budget.owner.kind} ${keyOf({ ...budget, name: budget.owner.name })}`;
+    if (budget.owner.apiVersion?.startsWith('postgresql.cnpg.io/'))
+      return ['Set enablePDB: false in ', owner, ', or add a healthy instance on another node.'];
+    return ['An operator would undo an edit of the budget, so turn the budget off in ', owner, '.'];
+  }
+  if (budget.fault !== null)
+    return ['Replace the limit of ', name, ' with a whole number as minAvailable, below the number of its ready pods.'];
+  // While too few of its pods are ready, a budget protects the unready ones too, whatever its limit is.
+  if (!pod.ready)
+    return ['Set unhealthyPodEvictionPolicy: AlwaysAllow in the budget ', name, ', or repair its unready pods.'];
+  if (budget.slack > 0) return ['Relax the budget ', name, ', or let all its pods become ready on other nodes.'];
+  // Kubernetes can evaluate maxUnavailable only for a workload that has a number of replicas.
+  if (!isReplica(pod)) return ['Delete the budget ', name, '.'];
+  const add = !budget.isRelative && otherNodes.admits(pod) ? 'Add a replica or relax' : 'Relax';
+  return [`${add} the budget: replace the limit of `, name, ' with maxUnavailable: 1.'];
+}
+
+/** Names a pod's budgets. If Kubernetes cannot evaluate one, this quotes the reason. */
+export function describeBudgets(pod: Pod, budgets: readonly DisruptionBudget[]): string {
+  return findBudgets(pod, budgets)
+    .map((budget) => keyOf(budget) + (budget.fault === null ? '' : `, which cannot be evaluated: ${budget.fault}`))
+    .join(' and ');
+}

@@ -2,6 +2,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { docker } from '../helpers/docker.js';
+import type { Stored } from '../helpers/kubectl.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { PODS, singlePod } from '../test-fleet/workloads.js';
@@ -18,7 +19,7 @@ let fleet: Fleet;
 let folder: string;
 let image: string;
 /** The machine's container as the fleet has made it. */
-let original;
+let original: Stored;
 let uids: readonly string[];
 
 const compose = (...args: string[]) => docker(['compose', '-p', image, '-f', join(folder, 'compose.json'), ...args]);

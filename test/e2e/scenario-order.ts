@@ -15,8 +15,10 @@ const WAITING: Readonly<Record<string, number>> = {
   reinstall: 357,
   'whole-role': 357,
   rollback: 235,
-  drain: 198,
+  drain: 280,
   'single-server': 245,
+  // Only in the full suite.
+  recreate: 420,
 };
 
 /** These keep the CPU busy, mostly by starting Docker, Ansible or the bundle. */

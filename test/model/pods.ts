@@ -51,6 +51,9 @@ export class Pods extends FakeCluster {
 
   isCordoned = (node: string): boolean => this.get('nodes', node).spec.unschedulable === true;
   #isSchedulable = (node: string): boolean => !this.isCordoned(node) && !this.#asleep.has(node);
+  get schedulableNodes(): readonly string[] {
+    return NODES.filter(this.#isSchedulable);
+  }
   pod = (name: string): Stored => this.get('pods', name, 'apps');
   isReady = (name: string): boolean => this.pod(name)?.status.conditions?.[0]?.status === 'True';
 
@@ -58,7 +61,7 @@ export class Pods extends FakeCluster {
     this.seconds += seconds;
     for (const [name, isUp] of Object.entries(this.#isUp))
       if (!isUp()) this.downtime[name] = (this.downtime[name] ?? 0) + seconds;
-    for (const control of this.controllers) control();
+    for (const control of [...this.controllers]) control();
   }
 
   /** A volume that only this node can use. Returns the pod's reference to it. */
@@ -216,7 +219,7 @@ export class Pods extends FakeCluster {
           const outcome = result && !result.ok ? result : { ...result, ...(await model.executeStep(...call)) };
           // The run observes the model's Nodes, which have to show the baseline that the real step has left.
           const hasBaseline = 'fleet-role/ready-before' in (this.get('nodes', host).metadata.annotations ?? {});
-          simulation.state = withNode(simulation.state, host, { hasBaseline });
+          if (action !== 'delete-node') simulation.state = withNode(simulation.state, host, { hasBaseline });
           return outcome;
         },
       };

@@ -5,7 +5,7 @@ import { minis } from '../../docs/samples/operator.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { exitsOnce, powerOff, reconnect } from '../../model/events.js';
 import type { State } from '../../model/fleet.js';
-import { Pods } from '../../model/pods.js';
+import { FragilePods } from '../../model/fragile-pods.js';
 import { isGreen, textOf, upgradingOwner } from './upgrading-owner.js';
 
 // A bot merges a good k3s release every week, and only harmless things happen. Nobody starts a manual run.
@@ -29,10 +29,13 @@ const weeks = fc.record({
 
 const moveLid = (state: State): State => (state.machines[LAPTOP].at === 'up' ? powerOff : reconnect)(state, LAPTOP);
 
-function happenings({ lid, exits }): JobOptions {
+function happenings({ lid, exits }, { options }: FragilePods): JobOptions {
   let count = 0;
   return {
-    beforeStep(state, { action, host }) {
+    ...options,
+    beforeStep(state, step) {
+      const { action, host } = step;
+      options.beforeStep(state, step);
       const movesLid = lid.includes(count++);
       if (action === 'restart-service' && exits.includes(host)) return exitsOnce(state, host);
       const isOwnRestart = host === LAPTOP && ['restart-service', 'await-ready'].includes(action);
@@ -41,8 +44,15 @@ function happenings({ lid, exits }): JobOptions {
   };
 }
 
-function createPods(hasDatabase: boolean): Pods {
-  const pods = new Pods();
+function createPods(macs: boolean, hasDatabase: boolean): FragilePods {
+  const pods = new FragilePods();
+  pods.cronJob('sync');
+  pods.volumeHelpers();
+  pods.withFiles('exporter', 'mini1', 'DaemonSet');
+  pods.replaced('listener', 'mini5', { kind: 'AutoscalingListener' }, { spec: { restartPolicy: 'Never' } });
+  pods.bare('toolbox', 'mini2');
+  pods.debugger('finished-debugger', 'mini1', 'Succeeded');
+  if (!macs) pods.debugger('forgotten-debugger', 'mini5', 'Running');
   pods.deploy('web', 'mini2');
   pods.deploy('chat', LAPTOP);
   pods.deploy('photos', 'mini3', { volume: 'local-path' });
@@ -63,7 +73,7 @@ describe.each([
   test.each(seeds)('weekly releases need no manual run: seed %i', { timeout: WEEKS * 60_000 }, async (seed) => {
     // A minor release needs an empty node, so the fleet with blocked evictions gets only patch releases.
     const hasDatabase = !macs && seed % 2 === 1;
-    const [owner, pods] = [await upgradingOwner({ macs }), createPods(hasDatabase)];
+    const [owner, pods] = [await upgradingOwner({ macs }), createPods(macs, hasDatabase)];
     const history: string[] = [];
     let [minor, patch] = [34, 10];
     const release = () => `v1.${minor}.${patch}+k3s1`;
@@ -75,7 +85,9 @@ describe.each([
       patch++;
       owner.operator.happen(week.isAsleep ? powerOff : reconnect, LAPTOP);
       pods.slowDownNextPull(week.hasSlowPull ? 900 : 5);
-      const { plan, apply } = await owner.merge(owner.declare(release()), { ...pods.options, ...happenings(week) });
+      pods.busyRunner(`runner-${patch}`, 'mini5', 1200);
+      pods.job(`helm-install-traefik-${patch}`, 'mini2', 40, { namespace: 'kube-system' });
+      const { plan, apply } = await owner.merge(owner.declare(release()), happenings(week, pods));
       pods.pass(WEEK_SECONDS);
       const night = await owner.on.nightly(pods.options);
 
@@ -84,6 +96,7 @@ describe.each([
       // A pull that outlasts the step's time limit fails its run, because it cannot be told from a broken workload.
       const hasTimedOut = week.hasSlowPull && textOf(apply).includes('These workloads are less ready than before');
       expect([isGreen(plan), isGreen(apply) || hasTimedOut, isGreen(night)], story).toEqual([true, true, true]);
+      expect([...pods.lost], story).toEqual([]);
       if (hasTimedOut) continue;
       const outdated = Object.keys(owner.session.state.machines).filter((_, n) => owner.running()[n] !== release());
       expect([[], [LAPTOP]], story).toContainEqual(outdated);

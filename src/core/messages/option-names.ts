@@ -83,7 +83,11 @@ export const OPTION_NAMES = [
 
 export type OptionName = (typeof OPTION_NAMES)[number];
 type SwitchName = (typeof SWITCH_NAMES)[number];
-type ValueOf<N extends OptionName> = N extends 'rollout' ? boolean | string : N extends SwitchName ? boolean : string;
+type ValueOf<N extends OptionName> = N extends 'rollout' | 'require-reviewed-plan'
+  ? boolean | string
+  : N extends SwitchName
+    ? boolean
+    : string;
 
 /** Inputs whose usual flag has another name. */
 const FLAGS: { readonly [N in OptionName]?: string } = {

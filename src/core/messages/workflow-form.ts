@@ -3,8 +3,6 @@
 // the same words help with a workflow that has another form, or none.
 //
 //   fleet-role rejoin n2                the workflow (`mode: rejoin`, `host: n2`)
-//   fleet-role apply --allow-rollback   the workflow (`mode: apply`) with `allow-rollback: true` under `with:` in the
-//                                       workflow file
 //   fleet-role recover n1               "fleet-role recover n1" (in a terminal, in a clone of the fleet repository)
 //
 // Each of these is a noun phrase, so it fits wherever a sentence would quote the command. The words are chosen while
@@ -56,6 +54,9 @@ const FIELDS: ReadonlyMap<string, string> = new Map([
   ['abandon', 'abandon'],
 ]);
 
+/** The form lacks these, and a value in the workflow file would affect every later run. So they need a terminal. */
+const ONE_RUN_FLAGS: readonly string[] = ['--allow-rollback', '--measure'];
+
 export const IN_TERMINAL = 'in a terminal, in a clone of the fleet repository';
 export const IN_WORKFLOW_FILE = 'under `with:` in the workflow file';
 
@@ -80,7 +81,8 @@ export function hasField(input: string): boolean {
 }
 
 /** Whether the reader has a form that runs this command, which is given as its program and arguments. */
-export function isManualRun([program, mode = '']: readonly string[]): boolean {
+export function isManualRun([program, mode = '', ...rest]: readonly string[]): boolean {
+  if (rest.some((word) => ONE_RUN_FLAGS.includes(word))) return false;
   return workflow !== null && !workflow.onlyPlans && program === 'fleet-role' && FORM_MODES.includes(mode);
 }
 
@@ -106,6 +108,7 @@ export function describeInput({ run }: CurrentWorkflow, input: Setting): string 
   const field = toField(input);
   // A value in the workflow file would confirm or force every later recovery too.
   if (OWN_FORM_MODES.includes(run.mode)) return `${format([input])}, for one run only`;
+  if (ONE_RUN_FLAGS.includes(`--${input[0]}`)) return `\`--${input[0]}\` (${IN_TERMINAL})`;
   // A mode that the form lacks was started by a workflow of the user's own, whose fields are not known.
   if (field.length === 0 || !FORM_MODES.includes(run.mode)) return `${format([input])} ${IN_WORKFLOW_FILE}`;
   // The form starts at the mode `status`, so the advice has to name the mode too. Only an apply has a rollout.

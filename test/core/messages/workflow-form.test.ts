@@ -22,7 +22,7 @@ test.each<[RemedyAction, string]>([
   [{ kind: 'maintenance', mode: 'upgrade', abandon: true }, 'the workflow (`mode: upgrade`, `abandon: true`)'],
   [
     { ...APPLY, allowRollback: true },
-    'the workflow (`mode: apply`) with `allow-rollback: true` under `with:` in the workflow file',
+    '"fleet-role apply --allow-rollback" (in a terminal, in a clone of the fleet repository)',
   ],
   [{ kind: 'recover', host: 'n1' }, '"fleet-role recover n1" (in a terminal, in a clone of the fleet repository)'],
   [git('pull'), '"git pull" (in a terminal, in a clone of the fleet repository)'],
@@ -43,17 +43,20 @@ test.each([...MODES, 'init', 'move'])('advice names the mode %s exactly if the r
 
 // The form sets `observe` and `check-name` too, but has no field for them.
 const HAS_FIELD = ['dry-run', 'ignore-preflight', 'confirm', 'rollout', 'force-unreachable', 'abandon'];
+const FOR_ONE_RUN = ['allow-rollback', 'measure'];
 
 test('the inputs with a field are all that the real form has', () => {
   expect(Object.keys(fields)).toHaveLength(['mode', 'host', ...HAS_FIELD].length);
 });
 
 test.each(OPTION_NAMES.filter((name) => name !== 'mode' && name !== 'host'))(
-  'advice on the input %s names the field of the real form that sets it, or else the workflow file',
+  'advice on the input %s names the field of the real form that sets it, a terminal for one run, or else the workflow file',
   (name) => {
     useWorkflowWording();
     for (const advice of [optionValue(name, 'true'), commandFor('apply', `--${name}`)]) {
-      if (!HAS_FIELD.includes(name)) expect(advice).toContain(`\`${name}: true\` under \`with:\` in the workflow file`);
+      if (FOR_ONE_RUN.includes(name)) expect(advice).toMatch(new RegExp(`--${name}. \\(in a terminal`));
+      else if (!HAS_FIELD.includes(name))
+        expect(advice).toContain(`\`${name}: true\` under \`with:\` in the workflow file`);
       else
         expect(inputsFor(readForm(advice))).toMatchObject({
           mode: 'apply',

@@ -30,7 +30,7 @@ function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
     const message = `${cause} To accept this plan, run ${quoteCommands(APPLY)}. Otherwise, correct the inventory or revert the merge that declared it.`;
     return { ...refusal, message, remedy: remedyOf(APPLY) };
   }
-  const message = `${cause} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
+  const message = `${cause} Apply the merge of a pull request whose plan shows this change, or let manual runs accept a plan with ${optionValue('require-reviewed-plan', 'merges')}.`;
   return { ...refusal, message };
 }
 

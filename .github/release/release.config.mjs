@@ -1,4 +1,4 @@
-// Conventional Commits determine the version. A release commits it with the changelog, tags vX.Y.Z, attaches the
+// Conventional Commits determine the version. A release commits it, tags vX.Y.Z, attaches the
 // tarball and moves the major tag.
 // Pass this file by absolute path, so that semantic-release resolves the plugins next to it.
 
@@ -7,8 +7,10 @@ const repository = `${process.env.GITHUB_SERVER_URL}/${process.env.GITHUB_REPOSI
 // GitHub rejects a description of more than 125,000 characters. The tag has been pushed by then, so a second run would
 // publish nothing.
 const releaseBodyTemplate = `<% if (nextRelease.notes.length <= 30000) { %><%= nextRelease.notes %>
-<% } else { %>The [changelog](${repository}/blob/<%= nextRelease.gitTag %>/CHANGELOG.md) lists the changes.
+<% } else { %>This release has [too many changes to list](${repository}/commits/<%= nextRelease.gitTag %>).
 <% } %>
+The [changelog](${repository}/blob/<%= nextRelease.gitTag %>/CHANGELOG.md) has the upgrade steps.
+
 To pin a workflow to this release:
 
 ~~~yaml
@@ -25,13 +27,12 @@ export default {
   plugins: [
     ['@semantic-release/commit-analyzer', { preset: 'conventionalcommits' }],
     ['./changes.mjs', { preset: 'conventionalcommits' }],
-    '@semantic-release/changelog',
     // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
     ['@semantic-release/exec', { prepareCmd: 'bash .github/release/set-version.sh "${nextRelease.version}"' }],
     [
       '@semantic-release/git',
       {
-        assets: ['CHANGELOG.md', 'README.md', 'package.json', 'package-lock.json'],
+        assets: ['README.md', 'package.json', 'package-lock.json'],
         // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
         message: 'chore(release): ${nextRelease.version} [skip ci]',
       },

@@ -22,7 +22,7 @@ jobs:
     timeout-minutes: 20
     environment: release
     permissions:
-      contents: write # pushes the changelog, the tags and the release
+      contents: write # pushes the version, the tags and the release
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:

@@ -139,21 +139,18 @@ test('a release of any length sets the version, moves the major tag and attaches
     expect(readmeWorkflows(readme)).toEqual(readmeWorkflows());
     // Each job has a new checkout.
     await user.git('clean', '--force', name);
-    return { notes, changelog: await user.git('-C', remote, 'show', 'v1:CHANGELOG.md') };
+    expect(await user.git('-C', remote, 'log', '--format=%s', 'v1', '--', 'CHANGELOG.md')).not.toContain('release');
+    expect(notes).toContain(`https://github.example/octo/fleet-role/blob/v${version}/CHANGELOG.md`);
+    return notes;
   }
 
   await user.git('commit', '--message', 'feat: plan role changes');
   await addLongHistory(user);
   const first = await release('1.0.0');
-  for (const text of [first.notes, first.changelog]) {
-    expect(text).toContain('the first release');
-    expect(text).toContain('(https://github.example/octo/fleet-role/blob/v1.0.0/README.md)');
-    expect(text.length).toBeLessThan(1000);
-  }
+  expect(first).toContain('the first release');
+  expect(first).toContain('(https://github.example/octo/fleet-role/blob/v1.0.0/README.md)');
+  expect(first.length).toBeLessThan(1000);
 
   await addLongHistory(user);
-  const second = await release('1.0.1');
-  expect(second.notes).toContain('https://github.example/octo/fleet-role/blob/v1.0.1/CHANGELOG.md');
-  expect(second.changelog.length).toBeGreaterThan(BODY_LIMIT);
-  expect(second.changelog).toContain(first.changelog);
+  expect(await release('1.0.1')).toContain('(https://github.example/octo/fleet-role/commits/v1.0.1)');
 });

@@ -49,13 +49,13 @@ inputs:
     description: "Nodes to restart in turn at the end of an apply. true: servers with inactive guards or outdated settings, and agents with an outdated join URL. all: also agents with inactive guards. none: no nodes. The default, false, follows the variable fleet_role_rollout."
     default: "false"
   drain:
-    description: "How to drain a node before stopping it: wait (let runner jobs finish), evict (interrupt them) or none."
+    description: "How to drain a node before stopping it: wait (let runner jobs and Kubernetes Jobs finish), evict (interrupt them) or none."
     default: wait
   drain-timeout:
-    description: "Maximum wait for a node's runner pods, in seconds or with the suffix s, m or h."
+    description: "Maximum wait for a node's runner pods and Jobs, in seconds or with the suffix s, m or h."
     default: 60m
   runner-selector:
-    description: "Label selector for the runner pods that a drain waits for."
+    description: "Label selector for the runner pods that a drain waits for, besides those of Actions Runner Controller's scale sets."
     default: actions-ephemeral-runner=True
   ignore-preflight:
     description: "Codes of failed preflight checks to ignore, separated by commas."

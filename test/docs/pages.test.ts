@@ -17,6 +17,7 @@ import { anchorsOf, blocks, read, root, sectionOf } from './markdown.js';
 const readme = read('README.md');
 const pages = [
   'README.md',
+  'CHANGELOG.md',
   '.github/CONTRIBUTING.md',
   '.github/SECURITY.md',
   ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })

@@ -1,7 +1,7 @@
 // Advice on the pods that stop a drain, which preflight and the drain both give. It names the lasting fix first, and
 // then the override for one run.
 
-import { formatIgnoreOption } from '#core/messages/option-names.js';
+import { formatIgnoreOption, optionToChange } from '#core/messages/option-names.js';
 import type { Surroundings } from './fate.js';
 import { findBudgets } from './scheduling.js';
 import { type DisruptionBudget, isInstanceManager, isReplica, keyOf, listObjects, type Pod } from './workloads.js';
@@ -11,7 +11,7 @@ export function adviseOnBarePods(): string {
 }
 
 export function adviseOnJobs(): string {
-  return `Retry when they have finished. To interrupt them, set ${formatIgnoreOption('jobs')}.`;
+  return `Retry when they have finished, or increase ${optionToChange('drain-timeout')}. To interrupt them, set ${formatIgnoreOption('jobs')}.`;
 }
 
 export function offerBudgetOverride(): string {

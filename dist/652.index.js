@@ -374,6 +374,7 @@ const FIELDS = new Map([
     ['force-unreachable', 'force'],
     ['abandon', 'abandon'],
 ]);
+const ONE_RUN_FLAGS = ['--allow-rollback', '--measure'];
 const IN_TERMINAL = 'in a terminal, in a clone of the fleet repository';
 const IN_WORKFLOW_FILE = 'under `with:` in the workflow file';
 let workflow = null;
@@ -389,7 +390,9 @@ function currentWorkflow() {
 function hasField(input) {
     return FIELDS.has(input);
 }
-function isManualRun([program, mode = '']) {
+function isManualRun([program, mode = '', ...rest]) {
+    if (rest.some((word) => ONE_RUN_FLAGS.includes(word)))
+        return false;
     return workflow !== null && !workflow.onlyPlans && program === 'fleet-role' && FORM_MODES.includes(mode);
 }
 function describeCommand(words, quoted) {
@@ -409,6 +412,8 @@ function describeInput({ run }, input) {
     const field = toField(input);
     if (OWN_FORM_MODES.includes(run.mode))
         return `${format([input])}, for one run only`;
+    if (ONE_RUN_FLAGS.includes(`--${input[0]}`))
+        return `\`--${input[0]}\` (${IN_TERMINAL})`;
     if (field.length === 0 || !FORM_MODES.includes(run.mode))
         return `${format([input])} ${IN_WORKFLOW_FILE}`;
     const selection = selectRun(input[0] === 'rollout' ? APPLY_RUN : run);

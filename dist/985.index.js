@@ -25280,7 +25280,7 @@ function checkReviewed(facts, host) {
         const message = `${cause} To accept this plan, run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)}. Otherwise, correct the inventory or revert the merge that declared it.`;
         return { ...refusal, message, remedy: (0,remedy/* remedyOf */.SM)(remedy/* APPLY */.pJ) };
     }
-    const message = `${cause} Apply the merge of a pull request whose plan shows this change, or run once with ${(0,option_names/* optionValue */.TN)('require-reviewed-plan', false)}.`;
+    const message = `${cause} Apply the merge of a pull request whose plan shows this change, or let manual runs accept a plan with ${(0,option_names/* optionValue */.TN)('require-reviewed-plan', 'merges')}.`;
     return { ...refusal, message };
 }
 function checkGuardsActive({ state }, host) {
@@ -29031,7 +29031,8 @@ function preflightBlocks(preflight, summary) {
 }
 function describeWarning(result) {
     const prefix = result.status === 'warning' ? '' : `${result.code} (${formatStatus(result)}): `;
-    return `${prefix}${result.evidence} ${result.fix ?? ''}`.trim();
+    const fix = result.effect === 'ignored' && result.namesOverride ? null : result.fix;
+    return `${prefix}${result.evidence} ${fix ?? ''}`.trim();
 }
 function formatStatus({ status, effect }) {
     return `${status}${EFFECT_SUFFIXES[effect]}`;
@@ -29649,7 +29650,7 @@ function describeKeptPods({ steps }) {
     if (keeping.length === 0)
         return [];
     const where = keeping.length === drains.length ? '' : ` on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
-    const reasons = [...new Set(keeping.flatMap(_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu))].join(', or ');
+    const reasons = [...new Set(keeping.flatMap(_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu))].join(', ').replace(/, (?!.*,)/, ' or ');
     return [
         `A pod${where} stays and keeps running if its disruption budget refuses for two minutes, or if it ${reasons}.`,
     ];
@@ -34630,7 +34631,7 @@ function adviseOnBarePods() {
     return `Run such a pod from a Deployment or StatefulSet, or delete it. To let the drain delete it, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('bare-pods')}.`;
 }
 function adviseOnJobs() {
-    return `Retry when they have finished. To interrupt them, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('jobs')}.`;
+    return `Retry when they have finished, or increase ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionToChange */ .fN)('drain-timeout')}. To interrupt them, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('jobs')}.`;
 }
 function offerBudgetOverride() {
     return `To let the drain delete the pods in spite of their budgets, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('disruption-budgets')}.`;
@@ -34719,17 +34720,24 @@ function scaleDnsArguments(replicas) {
 /* harmony export */   vX: () => (/* binding */ BLOCKED_SECONDS)
 /* harmony export */ });
 /* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58889);
-/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38846);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
+/* harmony import */ var _host_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65139);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
+
 
 
 
 const BLOCKED_SECONDS = 120;
 const STARTUP_SECONDS = 300;
-const REASONS = { bare: 'has no controller', job: 'runs a Job', tied: 'fits no other node' };
+const REASONS = {
+    bare: 'has no controller',
+    job: 'runs a Job',
+    files: 'has hostPath data',
+    tied: 'fits no other node',
+};
 function decideFate(pod, rules, around) {
     const stays = (why) => ({ kind: 'stays', why });
-    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod))
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isEvictable */ .ex)(pod))
         return stays('belongs to its node');
     if (isAwaited(pod, rules, around))
         return { kind: 'awaited' };
@@ -34751,17 +34759,20 @@ function decideFate(pod, rules, around) {
             return stays(REASONS.job);
         loss = REASONS.job;
     }
-    if (rules.keepsTied && isWorkload(pod, around) && !around.otherNodes.admits(pod))
-        return stays(REASONS.tied);
+    if (rules.keepsBlocked && isWorkload(pod, around)) {
+        const canMove = around.otherNodes.admits(pod);
+        if (!canMove && rules.keepsTied)
+            return stays(REASONS.tied);
+        if (canMove && (0,_host_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .listOwnPaths */ .p)(pod).length > 0)
+            return stays(REASONS.files);
+    }
     return { kind: 'evicted', turn: turnOf(pod, loss, around), ifBlocked: decideIfBlocked(pod, rules), loss };
 }
 function listReasonsToStay({ keepsBlocked, keepsTied }) {
-    if (!keepsBlocked)
-        return [];
-    return keepsTied ? [REASONS.bare, REASONS.job, REASONS.tied] : [REASONS.bare, REASONS.job];
+    return keepsBlocked ? Object.values(REASONS).filter((reason) => keepsTied || reason !== REASONS.tied) : [];
 }
 function isWorkload(pod, { isRunner }) {
-    return (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && !isRunner(pod) && !(0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isVolumeHelper */ .J1)(pod);
+    return (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isActivePod */ .OV)(pod) && !isRunner(pod) && !(0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isVolumeHelper */ .J1)(pod);
 }
 function isBarePod(pod, view) {
     return pod.controller === null && isWorkload(pod, view);
@@ -34777,7 +34788,7 @@ function explainWhyCannotStay(pod, rules, { otherNodes, budgets }) {
         return null;
     if (!pod.restarts)
         return `${REASONS.bare}, and its restartPolicy is Never`;
-    const isProtected = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).length > 0 && !rules.overrides?.includes('disruption-budgets');
+    const isProtected = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(pod, budgets).length > 0 && !rules.overrides?.includes('disruption-budgets');
     return isProtected ? `${REASONS.bare}, and a restart would bypass its disruption budget` : null;
 }
 function isAwaited(pod, rules, view) {
@@ -34796,7 +34807,7 @@ function isJobAtWork(pod, view) {
 }
 function isRunningHelm(pod) {
     const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
-    return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
+    return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
 }
 function decideIfBlocked(pod, { keepsBlocked, ifLeft, overrides }) {
     if (keepsBlocked || (ifLeft !== undefined && !pod.ready && isBackingOff(pod)))
@@ -34805,9 +34816,9 @@ function decideIfBlocked(pod, { keepsBlocked, ifLeft, overrides }) {
 }
 const [FIRST, SECOND, LAST] = [0, 1, 2];
 function turnOf(pod, loss, { budgets, otherNodes }) {
-    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .isBlockedByBudget */ .Pc)(pod, budgets))
+    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .isBlockedByBudget */ .Pc)(pod, budgets))
         return FIRST;
-    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).length > 0)
+    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(pod, budgets).length > 0)
         return otherNodes.admits(pod) ? FIRST : SECOND;
     if (!otherNodes.admits(pod))
         return LAST;
@@ -34820,8 +34831,44 @@ function selectDue(leaving, { budgets, otherNodes }) {
     };
     const due = earliest(leaving);
     const attached = leaving.filter(({ pod }) => otherNodes.mayAttachVolume(pod));
-    const early = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isLonghornPod */ .P9)(pod)) ? earliest(attached) : [];
-    return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(a.pod, budgets).length);
+    const early = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isLonghornPod */ .P9)(pod)) ? earliest(attached) : [];
+    return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(a.pod, budgets).length);
+}
+
+
+/***/ }),
+
+/***/ 65139:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   D: () => (/* binding */ listHostPaths),
+/* harmony export */   p: () => (/* binding */ listOwnPaths)
+/* harmony export */ });
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19209);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71623);
+
+
+const SYSTEM_PATHS = [
+    /^\/(?:etc|usr(?:\/local)?|var(?:\/lib(?:\/rancher(?:\/k3s)?)?)?)?\/?$/,
+    /^\/(?:proc|sys|dev|run|tmp|boot|usr\/(?!local\b)[^/]+|(?:usr\/local\/)?(?:s?bin|lib(?:64|exec)?)|opt\/cni|var\/(?:run|log))(?:\/|$)/,
+    /^\/(?:etc|var\/lib)\/(?:kubelet|kubernetes|cni|calico|containerd|docker|systemd|iscsi|udev)(?:\/|$)/,
+    /^\/(?:etc\/(?:rancher|ssl|pki)|(?:etc|usr\/local\/share)\/ca-certificates|var\/lib\/rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
+    /^\/etc\/(?:localtime|timezone|machine-id|\w+-release|hosts|hostname|resolv\.conf|passwd|group)$/,
+];
+function listOwnPaths(pod) {
+    if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isLonghornPod */ .P9)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isVolumeHelper */ .J1)(pod))
+        return [];
+    return pod.hostPaths.filter((path) => !SYSTEM_PATHS.some((each) => each.test(path)));
+}
+function listHostPaths({ pods, runners }, node) {
+    const isRunner = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .createRunnerTest */ .zA)(runners.kind === 'known' ? runners.value : []);
+    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(pods, []).flatMap((pod) => {
+        if (pod.node !== node)
+            return [];
+        const isData = pod.controller?.kind !== 'DaemonSet' && !isRunner(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod);
+        return listOwnPaths(pod).map((path) => ({ path, name: `pod ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(pod)}`, isData }));
+    });
 }
 
 
@@ -46620,8 +46667,8 @@ function refuseRemainingSteps(steps) {
     return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }
 
-// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 16 modules
-var run_checks = __webpack_require__(43835);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 15 modules
+var run_checks = __webpack_require__(95866);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-lock.js
@@ -52599,7 +52646,7 @@ function needsInspection({ isOnlyMember, joinUrl, services }) {
 
 /***/ }),
 
-/***/ 43835:
+/***/ 95866:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -52709,10 +52756,12 @@ function failIfAny(summary, items, fix) {
 function refuseIfAny(summary, items, fix) {
     return failIfAny(summary, items, fix).map((result) => ({ ...result, namesOverride: true }));
 }
+function passIfAny(summary, pods) {
+    return warnIfAny(summary, pods.map(pods_workloads/* keyOf */.TN), '').map((result) => ({ ...result, status: 'pass', fix: null }));
+}
 function reportStaying({ node, ifLeft }, pods) {
     const stay = ifLeft === 'restarts' ? 'restart in place' : 'keep running';
-    const evidence = `Unless they have left by then, these pods ${stay} on ${node}: ${(0,pods_workloads/* listObjects */.L)(pods.map(pods_workloads/* keyOf */.TN))}.`;
-    return pods.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
+    return passIfAny(`Unless they have left by then, these pods ${stay} on ${node}`, pods);
 }
 function reportUnread(what, { why }, { isRequired = true } = {}) {
     const status = isRequired ? 'unknown' : 'warning';
@@ -53037,25 +53086,8 @@ function hasReplicaElsewhere(pod, { replicasOf }) {
     return replicasOf(pod).some((other) => other.node !== pod.node && isServing(other));
 }
 
-;// CONCATENATED MODULE: ./lib/core/state/pods/host-paths.js
-
-
-const SYSTEM_PARENT = /^\/(?:var(?:\/lib(?:\/rancher(?:\/k3s)?)?)?)?\/?$/;
-const SYSTEM_TREES = [
-    /^\/(?:proc|sys|dev|run|tmp|etc|boot|usr|s?bin|lib(?:64)?|opt\/cni|var\/(?:run|log))(?:\/|$)/,
-    /^\/var\/lib\/(?:kubelet|cni|calico|containerd|docker|rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
-];
-function listHostPaths({ pods, runners }, node) {
-    const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(runners.kind === 'known' ? runners.value : []);
-    const isSystem = (path) => [SYSTEM_PARENT, ...SYSTEM_TREES].some((each) => each.test(path));
-    return (0,known/* valueOr */.dd)(pods, []).flatMap((pod) => {
-        if (pod.node !== node || (0,pods_workloads/* isLonghornPod */.P9)(pod) || (0,pods_workloads/* isVolumeHelper */.J1)(pod))
-            return [];
-        const isData = pod.controller?.kind !== 'DaemonSet' && !isRunner(pod) && !(0,pods_workloads/* hasRunnerOwner */.QP)(pod);
-        return pod.hostPaths.filter((path) => !isSystem(path)).map((path) => ({ path, name: `pod ${(0,pods_workloads/* keyOf */.TN)(pod)}`, isData }));
-    });
-}
-
+// EXTERNAL MODULE: ./lib/core/state/pods/host-paths.js
+var host_paths = __webpack_require__(65139);
 ;// CONCATENATED MODULE: ./lib/core/preflight/pods/volumes.js
 
 
@@ -53083,7 +53115,7 @@ function checkVolumes(disruption, displaced) {
 function checkRemoval(disruption, claimed) {
     const { workloads, node } = disruption;
     const retained = (0,known/* valueOr */.dd)(workloads.volumes, []).filter((volume) => volume.isReleased && volume.isRetained && existsOnlyHere(volume, disruption));
-    const paths = listHostPaths(workloads, node).filter(({ isData }) => isData);
+    const paths = (0,host_paths/* listHostPaths */.D)(workloads, node).filter(({ isData }) => isData);
     const unclaimed = [
         ...retained.map(({ name }) => `${name} (retained)`),
         ...paths.map(({ path, name }) => `${path} (${name})`),
@@ -53230,12 +53262,12 @@ function checkJobs(disruption, waitSeconds) {
         return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
     const secondsOf = (pod) => (now - pod.startedAt) / 1000;
     const awaited = listPodsWith(disruption, ({ kind }) => kind === 'awaited').filter((pod) => !(0,fate/* isRunningHelm */.WK)(pod));
+    const overdue = awaited.filter((pod) => secondsOf(pod) > waitSeconds);
     return [
-        ...refuseIfAny(`These Jobs on ${node} have already run for longer than the drain would wait (${(0,option_names/* bareOption */.kx)('drain-timeout')})`, awaited
-            .filter((pod) => secondsOf(pod) > waitSeconds)
-            .map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,time/* formatAge */.nV)(secondsOf(pod))})`), (0,advice/* adviseOnJobs */.AJ)()),
+        ...refuseIfAny(`These Jobs on ${node} have already run for longer than the drain would wait (${(0,option_names/* bareOption */.kx)('drain-timeout')})`, overdue.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,time/* formatAge */.nV)(secondsOf(pod))})`), (0,advice/* adviseOnJobs */.AJ)()),
         ...warnIfAny(`These Jobs on ${node} are interrupted`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.job)).map(pods_workloads/* keyOf */.TN), 'An interrupted Job starts again, or fails if it has reached its backoffLimit.'),
         ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.job))),
+        ...passIfAny(`The drain of ${node} waits for these Jobs`, awaited.filter((pod) => !overdue.includes(pod))),
     ];
 }
 
@@ -53643,7 +53675,7 @@ function listContainerChanges(scope) {
 function listPathUses(workloads, { host }) {
     const node = host.nodeName ?? host.name;
     const pods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => pod.node === node);
-    const hostPaths = listHostPaths(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
+    const hostPaths = (0,host_paths/* listHostPaths */.D)(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
     return [...listVolumePaths(workloads, node, pods), ...hostPaths];
 }
 function listVolumePaths(workloads, node, pods) {
@@ -54031,7 +54063,7 @@ async function mayBeRunning(facts, { nodeName, url }, { hosts }) {
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19209);
 /* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(83474);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
-/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43835);
+/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95866);
 /* harmony import */ var _shared_queries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65578);
 
 

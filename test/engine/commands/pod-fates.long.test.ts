@@ -180,6 +180,7 @@ describe.each([
       reports += plainTextOf(run.check);
     }
     expect(isGreen(run), story()).toBe(true);
+    expect(textOf(run), story()).not.toContain('set ignore-preflight');
     for (const name of pods.lost) expect(reports, story()).toMatch(new RegExp(`\\b${name}\\b`));
     expect([...pods.lost], story()).not.toContain('runner');
   });

@@ -20,11 +20,14 @@ export function refuseIfAny(summary: string, items: readonly string[], fix: stri
   return failIfAny(summary, items, fix).map((result) => ({ ...result, namesOverride: true }));
 }
 
-/** A pass that names the pods that a drain leaves in place, or nothing if there are none. */
+/** A pass that lists `pods` after the summary, or nothing if there are none. */
+export function passIfAny(summary: string, pods: readonly Pod[]): readonly NodeResult[] {
+  return warnIfAny(summary, pods.map(keyOf), '').map((result) => ({ ...result, status: 'pass', fix: null }));
+}
+
 export function reportStaying({ node, ifLeft }: DisruptedNode, pods: readonly Pod[]): readonly NodeResult[] {
   const stay = ifLeft === 'restarts' ? 'restart in place' : 'keep running';
-  const evidence = `Unless they have left by then, these pods ${stay} on ${node}: ${listObjects(pods.map(keyOf))}.`;
-  return pods.length === 0 ? [] : [{ status: 'pass', evidence, fix: null }];
+  return passIfAny(`Unless they have left by then, these pods ${stay} on ${node}`, pods);
 }
 
 /**

@@ -49,7 +49,9 @@ export function preflightBlocks(preflight: Preflight, summary: readonly Line[]):
 
 function describeWarning(result: CheckOutcome): string {
   const prefix = result.status === 'warning' ? '' : `${result.code} (${formatStatus(result)}): `;
-  return `${prefix}${result.evidence} ${result.fix ?? ''}`.trim();
+  // Such a fix offers the override that the operator has given already.
+  const fix = result.effect === 'ignored' && result.namesOverride ? null : result.fix;
+  return `${prefix}${result.evidence} ${fix ?? ''}`.trim();
 }
 
 /** Such as `failure, ignored`. */

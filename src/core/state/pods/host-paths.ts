@@ -1,17 +1,33 @@
 // Tells the `hostPath` volumes that may hold a pod's data from those through which a pod reaches the node itself.
 
 import { valueOr } from '../observed/known.js';
-import { createRunnerTest, hasRunnerOwner, isLonghornPod, isVolumeHelper, keyOf, type Workloads } from './workloads.js';
+import {
+  createRunnerTest,
+  hasRunnerOwner,
+  isLonghornPod,
+  isVolumeHelper,
+  keyOf,
+  type Pod,
+  type Workloads,
+} from './workloads.js';
 
-// Each node has or recreates its own system directories, so none of them is lost.
-
-/** These directories, but not what is in them. */
-const SYSTEM_PARENT = /^\/(?:var(?:\/lib(?:\/rancher(?:\/k3s)?)?)?)?\/?$/;
-/** These directories, and everything in them. */
-const SYSTEM_TREES = [
-  /^\/(?:proc|sys|dev|run|tmp|etc|boot|usr|s?bin|lib(?:64)?|opt\/cni|var\/(?:run|log))(?:\/|$)/,
-  /^\/var\/lib\/(?:kubelet|cni|calico|containerd|docker|rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
+// Each node has or recreates its own system directories, so none of them is lost. Applications keep data in /etc and
+// /usr/local too, such as /etc/pihole, so only their known parts count.
+const SYSTEM_PATHS = [
+  // These directories, but not what is in them
+  /^\/(?:etc|usr(?:\/local)?|var(?:\/lib(?:\/rancher(?:\/k3s)?)?)?)?\/?$/,
+  // These, and everything in them
+  /^\/(?:proc|sys|dev|run|tmp|boot|usr\/(?!local\b)[^/]+|(?:usr\/local\/)?(?:s?bin|lib(?:64|exec)?)|opt\/cni|var\/(?:run|log))(?:\/|$)/,
+  /^\/(?:etc|var\/lib)\/(?:kubelet|kubernetes|cni|calico|containerd|docker|systemd|iscsi|udev)(?:\/|$)/,
+  /^\/(?:etc\/(?:rancher|ssl|pki)|(?:etc|usr\/local\/share)\/ca-certificates|var\/lib\/rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
+  /^\/etc\/(?:localtime|timezone|machine-id|\w+-release|hosts|hostname|resolv\.conf|passwd|group)$/,
 ];
+
+/** The pod's directories in which it may keep files. Longhorn looks after its own, and a helper pod's are a volume's. */
+export function listOwnPaths(pod: Pod): readonly string[] {
+  if (isLonghornPod(pod) || isVolumeHelper(pod)) return [];
+  return pod.hostPaths.filter((path) => !SYSTEM_PATHS.some((each) => each.test(path)));
+}
 
 export interface HostPath {
   readonly path: string;
@@ -27,10 +43,9 @@ export interface HostPath {
  */
 export function listHostPaths({ pods, runners }: Workloads, node: string): readonly HostPath[] {
   const isRunner = createRunnerTest(runners.kind === 'known' ? runners.value : []);
-  const isSystem = (path: string): boolean => [SYSTEM_PARENT, ...SYSTEM_TREES].some((each) => each.test(path));
   return valueOr(pods, []).flatMap((pod) => {
-    if (pod.node !== node || isLonghornPod(pod) || isVolumeHelper(pod)) return [];
+    if (pod.node !== node) return [];
     const isData = pod.controller?.kind !== 'DaemonSet' && !isRunner(pod) && !hasRunnerOwner(pod);
-    return pod.hostPaths.filter((path) => !isSystem(path)).map((path) => ({ path, name: `pod ${keyOf(pod)}`, isData }));
+    return listOwnPaths(pod).map((path) => ({ path, name: `pod ${keyOf(pod)}`, isData }));
   });
 }

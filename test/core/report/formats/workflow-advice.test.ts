@@ -37,7 +37,7 @@ test('a command that the form lacks stays ready to paste, and says where', () =>
 test.each([
   [() => optionValue('force-unreachable', true), 'the input `force-unreachable`'],
   [() => optionValue('rollout', true), 'also restarts agents'],
-  [() => optionValue('allow-rollback', true), '/blob/HEAD/.github/workflows/fleet-role.yml)'],
+  [() => optionValue('allow-unchanged', true), '/blob/HEAD/.github/workflows/fleet-role.yml)'],
   [() => 'If it stays off, revert that edit.', 'press "Revert" on its merged pull request'],
 ])('a report says how to follow its advice on GitHub: %#', (advise, direction) => {
   useWorkflowWording();

@@ -75,6 +75,7 @@ function clientsWith(faults: Faults, { facts }: Scope): Clients {
       verifyCertificateName: async () => faults.certificate ?? known(true),
       observeWorkloads: async () => ({ ...NO_WORKLOADS, ...faults.workloads }),
     },
+    clock: Date.now,
   } as unknown as Clients;
 }
 

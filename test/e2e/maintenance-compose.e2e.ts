@@ -4,8 +4,9 @@ import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { DIRECTORY, publishBaseImage, publishBaseImageWith } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
+import { PODS, singlePod } from '../test-fleet/workloads.js';
 import { nodeStates, whileWriting } from './api-writer.js';
-import { instances, restartedSince } from './host-state.js';
+import { instances, restartedSince, runInNode } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages } from './scenario.js';
 import {
@@ -99,6 +100,21 @@ stage(
     if (tool === 'collection-mac') expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
   },
 );
+
+stage("a restart is refused once a pod's hostPath has files that a new container would lack", async () => {
+  const restart = { mode: 'restart', host: 'mini-4' };
+  const volumes = [{ name: 'data', hostPath: { path: '/srv/db' } }];
+  await fleet.create(PODS, singlePod('db', { nodeName: 'mini-4', volumes }));
+  expectResult(await managed.dispatch({}, { ...restart, 'dry-run': 'true' }), 'planned');
+
+  await runInNode(fleet.machine('mini-4'), tool, 'agent', 'mkdir -p /srv/db && echo rows >/srv/db/table');
+  const before = await instances(fleet, tool);
+  const refused = await managed.dispatch({}, restart);
+  expectRefusal(refused, 'preflight', ['mini-4']);
+  expect(refused.summary.replaceAll('`', '')).toMatch(/local-volumes failed.*\/srv\/db \(pod default\/db\)/s);
+  expect(await instances(fleet, tool)).toEqual(before);
+  await fleet.kubectl('delete pod db --force');
+});
 
 // With real k3s there is only one next image, and the stage above has installed it.
 if (NEXT_IMAGE === undefined) {

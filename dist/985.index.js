@@ -34797,10 +34797,9 @@ function isAwaited(pod, rules, view) {
     const wouldEnd = !rules.keepsPods && !rules.keepsBlocked;
     return wouldEnd && rules.waits && !rules.overrides?.includes('jobs') && isJobAtWork(pod, view);
 }
-const JOB_KINDS = ['Job', 'Workflow', 'TaskRun', 'Runner'];
 const isBackingOff = ({ waitingReason }) => /BackOff|Err/.test(waitingReason);
 function isJobAtWork(pod, view) {
-    if (!JOB_KINDS.includes(pod.controller?.kind ?? '') || !isWorkload(pod, view))
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isJobPod */ .NH)(pod) || !isWorkload(pod, view))
         return false;
     const isStarting = view.now - pod.startedAt < STARTUP_SECONDS * 1000;
     return pod.hasRunningContainer || (!isBackingOff(pod) && (pod.phase === 'Running' || isStarting));
@@ -35075,7 +35074,7 @@ function describePlaceable(placeable) {
     return 'uid' in placeable ? (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(placeable) : `those of the runner scale set ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(placeable)}`;
 }
 function lastingPods({ pods }) {
-    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isWorkflowPod */ .$E)(pod) && pod.controller?.kind !== 'Job');
+    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isWorkflowPod */ .$E)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isJobPod */ .NH)(pod));
 }
 function replaceablePods({ pods, scaleSets }) {
     const hasScaleSet = ({ namespace, controller }) => controller?.kind === 'EphemeralRunner' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(scaleSets, []).some((set) => set.namespace === namespace);
@@ -35110,6 +35109,7 @@ function describeUnschedulable(workloads) {
 /* harmony export */   J1: () => (/* binding */ isVolumeHelper),
 /* harmony export */   L: () => (/* binding */ listObjects),
 /* harmony export */   Lw: () => (/* binding */ NO_WORKLOADS),
+/* harmony export */   NH: () => (/* binding */ isJobPod),
 /* harmony export */   Ng: () => (/* binding */ isInstanceManager),
 /* harmony export */   OV: () => (/* binding */ isActivePod),
 /* harmony export */   On: () => (/* binding */ describeUnready),
@@ -35149,6 +35149,9 @@ function describeUnready({ name, node, phase, waitingReason }) {
 }
 function isEvictable({ controller }) {
     return controller?.kind !== 'DaemonSet' && controller?.kind !== 'Node';
+}
+function isJobPod({ controller }) {
+    return ['Job', 'Workflow', 'TaskRun', 'Runner'].includes(controller?.kind ?? '');
 }
 function isWorkflowPod(pod) {
     return WORKFLOW_LABEL in pod.labels;
@@ -43290,7 +43293,7 @@ function isStranded(pod, nodes, node) {
 }
 const countReady = (pods = []) => pods.filter(({ ready }) => ready).length;
 function computeBaseline(snapshot, { node, startsServer, runners }, earlier) {
-    const endsByItself = (pod) => pod.controller?.kind === 'Job' || (0,workloads/* hasRunnerOwner */.QP)(pod) || (0,workloads/* isWorkflowPod */.$E)(pod) || runners.includes((0,workloads/* keyOf */.TN)(pod));
+    const endsByItself = (pod) => (0,workloads/* isJobPod */.NH)(pod) || (0,workloads/* hasRunnerOwner */.QP)(pod) || (0,workloads/* isWorkflowPod */.$E)(pod) || runners.includes((0,workloads/* keyOf */.TN)(pod));
     const isAffected = (pod) => pod.node === node || (startsServer && pod.namespace === workloads/* SYSTEM_NAMESPACE */.eG && pod.controller?.kind !== 'Node');
     const mustReturn = (pod) => isAffected(pod) && pod.ready && !endsByItself(pod);
     const baseline = { ...earlier };
@@ -53074,7 +53077,7 @@ function checkDuringDrain(disruption, displaced) {
     const fitsThisNode = (set) => thisNode !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(set, (0,scheduling/* asReadyAndUncordoned */.uF)(thisNode)) === null;
     const scaleSets = (0,known/* valueOr */.dd)(workloads.scaleSets, []).filter((set) => fitsThisNode(set) && hasFinalNode(set));
     const pending = [...pods, ...scaleSets].filter((each) => !otherNodes.admits(each) && !otherNodes.lacksVolumeOf(each));
-    const serving = pods.filter((pod) => pod.phase === 'Running' && pod.controller?.kind !== 'Job' && !(0,dns/* isDnsPod */.Lu)(pod));
+    const serving = pods.filter((pod) => pod.phase === 'Running' && !(0,pods_workloads/* isJobPod */.NH)(pod) && !(0,dns/* isDnsPod */.Lu)(pod));
     const onlyReplicas = serving.filter((pod) => !(0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.admits(pod) && !hasReplicaElsewhere(pod, disruption));
     return [
         ...warnIfAny(`These pods on ${node} currently fit no other node, so they stay Pending while it is cordoned`, pending.map((each) => `${(0,unschedulable/* describePlaceable */.l$)(each)} (${otherNodes.explain(each)})`), 'Add a node that can run them, or relax their scheduling constraints.'),

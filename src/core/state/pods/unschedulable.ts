@@ -4,6 +4,7 @@ import {
   hasRunnerOwner,
   isActivePod,
   isEvictable,
+  isJobPod,
   isWorkflowPod,
   keyOf,
   listObjects,
@@ -23,7 +24,7 @@ export function describePlaceable(placeable: Placeable): string {
 /** The pods that occupy a node for good. Those of jobs make room when they end. */
 export function lastingPods({ pods }: Workloads): readonly Pod[] {
   return valueOr(pods, []).filter(
-    (pod) => isActivePod(pod) && !hasRunnerOwner(pod) && !isWorkflowPod(pod) && pod.controller?.kind !== 'Job',
+    (pod) => isActivePod(pod) && !hasRunnerOwner(pod) && !isWorkflowPod(pod) && !isJobPod(pod),
   );
 }
 

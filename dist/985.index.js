@@ -29650,9 +29650,10 @@ function describeKeptPods({ steps }) {
     if (keeping.length === 0)
         return [];
     const where = keeping.length === drains.length ? '' : ` on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
-    const reasons = [...new Set(keeping.flatMap(_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu))].join(', ').replace(/, (?!.*,)/, ' or ');
+    const reasons = [...new Set(keeping.flatMap(_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu))];
+    const anyReason = `${reasons.slice(0, -1).join(', ')} or ${reasons.at(-1)}`;
     return [
-        `A pod${where} stays and keeps running if its disruption budget refuses for two minutes, or if it ${reasons}.`,
+        `A pod${where} stays and keeps running if its disruption budget refuses for two minutes, or if it ${anyReason}.`,
     ];
 }
 function describeRepetitions(plan) {
@@ -34637,8 +34638,12 @@ function offerBudgetOverride() {
     return `To let the drain delete the pods in spite of their budgets, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('disruption-budgets')}.`;
 }
 function adviseOnBudgets(pods, view) {
-    const edits = Map.groupBy(pods.map((pod) => chooseEdit(pod, view)), ([before, , after]) => `${before}\0${after}`);
-    return [...edits].map(([words, group]) => words.split('\0').join((0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .listObjects */ .L)([...new Set(group.map(([, object]) => object))])));
+    const edits = pods.map((pod) => chooseEdit(pod, view));
+    const sentences = edits.map(([before, , after]) => {
+        const objects = edits.flatMap((other) => (other[0] === before && other[2] === after ? other[1] : []));
+        return before + (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .listObjects */ .L)([...new Set(objects)]) + after;
+    });
+    return [...new Set(sentences)];
 }
 function chooseEdit(pod, { budgets, otherNodes }) {
     const [budget, ...others] = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets);
@@ -34829,8 +34834,8 @@ function selectDue(leaving, { budgets, otherNodes }) {
         return among.filter(({ turn }) => turn === first);
     };
     const due = earliest(leaving);
-    const attached = leaving.filter(({ pod }) => otherNodes.mayAttachVolume(pod));
-    const early = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isLonghornPod */ .P9)(pod)) ? earliest(attached) : [];
+    const awaitsLonghorn = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isLonghornPod */ .P9)(pod));
+    const early = awaitsLonghorn ? earliest(leaving.filter(({ pod }) => otherNodes.mayAttachVolume(pod))) : [];
     return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(a.pod, budgets).length);
 }
 
@@ -43625,7 +43630,7 @@ class Eviction {
     }
     #listDue(pods, view, now) {
         const around = { ...view, budgets: this.#budgets, otherNodes: this.#otherNodes };
-        const hasAttachedVolume = pods.some((pod) => this.#otherNodes.mayAttachVolume(pod));
+        const servesVolume = (pod) => (0,workloads/* isLonghornPod */.P9)(pod) && pods.some((other) => this.#otherNodes.mayAttachVolume(other));
         const removals = [];
         this.#refused.clear();
         for (const pod of pods) {
@@ -43637,7 +43642,7 @@ class Eviction {
             if (fate.kind !== 'evicted')
                 continue;
             const isOverdue = !this.#isLeaving(pod) && this.#isBlockedSince(pod, now - pods_fate/* BLOCKED_SECONDS */.vX * 1000);
-            const isDeleted = isOverdue && fate.ifBlocked === 'deleted' && !(hasAttachedVolume && (0,workloads/* isLonghornPod */.P9)(pod));
+            const isDeleted = isOverdue && fate.ifBlocked === 'deleted' && !servesVolume(pod);
             const loss = fate.loss ?? (isDeleted ? this.#explainRefusal(pod).cause : null);
             if (isOverdue && fate.ifBlocked === 'stays')
                 this.#kept.set(pod.uid, this.#explainRefusal(pod).cause);

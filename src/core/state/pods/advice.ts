@@ -25,13 +25,12 @@ type Edit = readonly [before: string, object: string, after: string];
 
 /** The edits that would let these pods leave, which their budgets block. Each kind of edit is given once. */
 export function adviseOnBudgets(pods: readonly Pod[], view: BudgetView): readonly string[] {
-  const edits = Map.groupBy(
-    pods.map((pod) => chooseEdit(pod, view)),
-    ([before, , after]) => `${before}\0${after}`,
-  );
-  return [...edits].map(([words, group]) =>
-    words.split('\0').join(listObjects([...new Set(group.map(([, object]) => object))])),
-  );
+  const edits = pods.map((pod) => chooseEdit(pod, view));
+  const sentences = edits.map(([before, , after]) => {
+    const objects = edits.flatMap((other) => (other[0] === before && other[2] === after ? other[1] : []));
+    return before + listObjects([...new Set(objects)]) + after;
+  });
+  return [...new Set(sentences)];
 }
 
 function chooseEdit(pod: Pod, { budgets, otherNodes }: BudgetView): Edit {

@@ -81,6 +81,8 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
   const { deferred, unverified } = storedWork(facts);
   const isLeftDown = listTriedReleases(facts, host).length > 0 && isDown(facts, host);
   const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
+  // Such an agent is no blocker, because an apply gives it the guards. That apply is refused all the same.
+  const awaitsInstallation = host.desiredRole === 'agent' && host.current !== null && !host.isProvisioned;
   return {
     named: maintenance?.host === name,
     pending: maintenance?.pending.includes(name),
@@ -92,7 +94,7 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
     down: isLeftDown,
     crashing: isLeftDown && host.keepsExiting,
     unreachable: isUnreachable,
-    blocked: hasBlocker && !isUnreachable && !host.isTakenOut,
+    blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
     unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
     backup: wayBack?.backup?.startsWith(`${name}:/`),
   };

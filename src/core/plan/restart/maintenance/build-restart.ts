@@ -43,7 +43,9 @@ export function planSnapshot(
   queue: readonly HostFacts[],
 ): readonly Step[] {
   const { upgrades } = COMMANDS[request.mode];
-  const first = queue.find((host) => host.isMember && !(upgrades && runsVersion(host)));
+  // A server whose join has failed is no member, but becomes one as soon as its k3s starts.
+  const opensDatastore = (host: HostFacts): boolean => host.isMember || host.runningRole === 'server';
+  const first = queue.find((host) => opensDatastore(host) && !(upgrades && runsVersion(host)));
   if (first === undefined || facts.hosts.some((host) => host.did('snapshot'))) return [];
   const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
   return server === undefined ? [] : [step(server, { action: 'snapshot' }, describeReason(first, request))];

@@ -136,7 +136,7 @@ export class World {
 
   /** Long enough for the deadline of a restart that was cut short. */
   pause(): void {
-    this.#now += 600_000;
+    this.#now += 960_000;
   }
 
   /** As k3s does on its schedule. */

@@ -86,7 +86,7 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
   const watches = new Watches(options);
   let lock: ClusterLock | null = null;
   const kubectlOf = (host: Host): Kubectl => guardWrites(connect(host), async () => lock?.confirmAfterSleep() ?? OK);
-  const stepOptions = { ...options, recovered: new Map<string, number>() };
+  const stepOptions = { ...options, recovered: new Map<string, number>(), seenReady: {}, trials: new Set<string>() };
   const serversOf = (hosts: readonly Host[]): Servers => new Servers(() => hosts.map(kubectlOf));
   return {
     observe: (server, topics) => observeServer(kubectlOf(server), topics),

@@ -20,7 +20,7 @@ import { syncLabels } from './nodes/patch-node.js';
 import { awaitNode, recordNodeBeforeRestart } from './nodes/readiness.js';
 import { syncTaints } from './nodes/taints.js';
 import type { StepOptions } from './options.js';
-import { awaitWorkloads } from './pods/baseline.js';
+import { awaitWorkloads } from './pods/await-workloads.js';
 import type { StepContext } from './step-context.js';
 
 /** Steps are idempotent: one that is already complete succeeds. */

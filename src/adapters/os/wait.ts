@@ -33,6 +33,16 @@ export async function waitFor<T>(check: (attempt: number) => Promise<T>, wait: W
   }
 }
 
+type Schedule = Wait<unknown> & { readonly pauseSeconds: (last: unknown, attempt: number) => number };
+
+const RETRY_PAUSE_SECONDS = [1, 2, 4, 8, 15, 30];
+
+/** The schedule of a download, which is to outlast a brief outage of its server. */
+export function retryForAMinute({ sleep, signal }: Pick<WaitOptions, 'sleep' | 'signal'>): Schedule {
+  const pauseSeconds = (_: unknown, attempt: number): number => RETRY_PAUSE_SECONDS[attempt - 1] ?? 0;
+  return { sleep, signal, attempts: RETRY_PAUSE_SECONDS.length + 1, pauseSeconds };
+}
+
 /** Sleeps in real time, and returns early when `signal` is aborted. */
 export function realSleep(signal?: AbortSignal): Sleep {
   return (milliseconds) => setTimeout(milliseconds, undefined, { signal }).catch(() => {});

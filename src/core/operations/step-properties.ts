@@ -161,7 +161,7 @@ export function confirmationKey(step: Step): string {
 
 /** The time that `restart-service` may take on a host, including the stop of k3s and any copy of its datastore. */
 export function restartSeconds({ backsUp }: { readonly backsUp?: true }): number {
-  return backsUp ? 300 : 180;
+  return backsUp ? 900 : 180;
 }
 
 /** Selects steps by their action or by a property. */

@@ -106,6 +106,7 @@ export interface OffBranchCommit {
 }
 
 interface FailedUpgrade {
+  readonly kind: 'upgrade' | 'downgrade';
   readonly host: string;
   readonly release: string;
   /** The release that the run has put back, and has seen work. Null if it has not. */

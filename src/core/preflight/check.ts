@@ -54,6 +54,8 @@ export interface CheckResult extends Pick<Diagnostic<CheckCode>, 'code' | 'hosts
   readonly actions?: readonly RemedyAction[];
   /** Set if the refusal must omit its usual hint on `ignore-preflight`, because `fix` says how to go on regardless. */
   readonly namesOverride?: true;
+  /** Set if `ignore-preflight` does not lift this result, because the run would then fail or endanger the datastore. */
+  readonly isMandatory?: boolean;
   /** Why the Kubernetes API gave no evidence. One failed query can affect many checks, so reports give it only once. */
   readonly apiError?: string;
   /** Set if it concerns volumes that an earlier role change left behind. A status warns of those itself, only once. */

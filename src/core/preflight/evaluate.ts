@@ -13,7 +13,7 @@ function decideEffect(scope: Scope, result: CheckResult): CheckOutcome['effect']
   const { code, status } = result;
   const { level } = CHECKS[code];
   if (level === 'advisory' || status === 'pass' || status === 'warning') return 'none';
-  if (level === 'mandatory') return 'blocks';
+  if (level === 'mandatory' || result.isMandatory) return 'blocks';
   if (scope.facts.state.intent.ignorePreflight?.includes(code)) return 'ignored';
   return !result.bindsRepair && concernsOnlyRepairs(scope, result) ? 'waived' : 'blocks';
 }

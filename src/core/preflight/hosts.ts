@@ -8,9 +8,10 @@ import { type HostProbes, measured } from '#core/state/observed/preflight-eviden
 import { findCommonCommands } from '#core/state/role-change/agent-commands.js';
 import type { ConfigProblem } from '#core/state/role-change/config-problem.js';
 import { checkCriticalFlags } from '#core/state/role-change/critical-flags.js';
+import { hasUnfinishedUpgrade } from '#core/state/upgrade/progress.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, type Scope } from './scope.js';
-import { adviseOnSkew } from './upgrade/skew.js';
+import { adviseOnOtherRelease, adviseOnSkew } from './upgrade/skew.js';
 
 // Checks of what the probes measure on a host: its disk space, k3s version and clock, and its new configuration.
 
@@ -107,7 +108,7 @@ export function checkVersionSkew(
       const { name } = host;
       const installed = measured(probes, name, ({ version }) => version);
       if (installed.kind === 'unknown') return notMeasured('version-skew', host, 'k3s version', installed.why);
-      const fix = `Install the same k3s version on ${name} and the servers.`;
+      const fix = adviseOnOtherRelease(scope.facts, host, installed.value);
       return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
 }
@@ -144,6 +145,8 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   // etcd rejects an older member, and a newer one may fail to join (k3s issue 13271).
   const joinsEtcd = scope.joining.some((host) => host.name === name);
   const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => haveDifferentEtcdMinors(version, installed));
+  // An unfinished upgrade explains the difference, and ends it.
+  if (isAllowed && !mixesEtcd && hasUnfinishedUpgrade(scope.facts)) return result('pass', [name], evidence);
   if (isAllowed && !mixesEtcd) return result('warning', [name], evidence, fix);
   const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
   const failure = { ...result('failure', [name], cause, fix), ...adviseOnSkew(scope.facts, name, installed) };

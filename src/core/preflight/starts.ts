@@ -3,6 +3,7 @@ import { versionsDiffer } from '#core/fleet/k3s-version.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { type Known, valueOr } from '#core/state/observed/known.js';
 import type { HostProbes, ImageEvidence, StartEvidence } from '#core/state/observed/preflight-evidence.js';
+import { explainNeedOfRestore } from '#core/state/upgrade/faults.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { compareWithServers } from './hosts.js';
 import type { Scope } from './scope.js';
@@ -35,9 +36,15 @@ export function checkInspections(starts: readonly Start[]): readonly CheckResult
   });
 }
 
-/** A repair normally waives a failed check. But it cannot install a release that could not be built or downloaded. */
+/** A repair normally waives a failed check, as an override does. Neither can install a release that could not be built or downloaded. */
 export function requireRelease({ version }: Pick<Start, 'version'>, result: CheckResult): CheckResult {
-  return version === undefined ? result : { ...result, bindsRepair: true };
+  return version === undefined ? result : { ...result, bindsRepair: true, isMandatory: true };
+}
+
+/** A restart would start the server with `version`. No override allows that if the server would need a restore. */
+export function protectDatastore(host: HostFacts, version: string, result: CheckResult): CheckResult {
+  const fault = result.status === 'failure' ? explainNeedOfRestore(host, version) : null;
+  return fault === null ? result : { ...result, fix: `${fault} ${result.fix}`, isMandatory: true };
 }
 
 /** The check that depends most on the inspection of this start. */
@@ -99,7 +106,8 @@ function checkImageVersion(
   const installed = image.version.value;
   if (wanted) {
     if (!versionsDiffer(installed, wanted)) return result('pass', [host.name], `${label} has k3s ${installed}.`);
-    return result('failure', [host.name], `${label} has k3s ${installed}, not ${wanted}.`, fix);
+    const failure = result('failure', [host.name], `${label} has k3s ${installed}, not ${wanted}.`, fix);
+    return protectDatastore(host, installed, failure);
   }
   const maxLag = role === 'agent' ? MAX_KUBELET_SKEW : 0;
   return compareWithServers(scope, probes, { name: host.name, label, installed, maxLag, fix });

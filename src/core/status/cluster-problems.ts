@@ -2,10 +2,11 @@
 // order is that of the report.
 
 import { findOwnPod } from '#core/diagnosis/cluster/own-pod.js';
-import { findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
+import { findAgentsAhead, findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
 import { finding, findingToAdvice } from '#core/diagnosis/finding.js';
 import { diagnoseCluster } from '#core/diagnosis/views/status.js';
 import { APPLY, STATUS } from '#core/operations/remedy.js';
+import { badReleaseNotes } from '#core/plan/restart/maintenance/bad-release.js';
 import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
 import type { Facts } from '#core/state/facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
@@ -34,7 +35,7 @@ export function findClusterProblems(
     ...checkPlaybook(facts),
     ...checkApplyRecord(facts, readings),
     ...checkAdoption(facts, readings),
-    ...checkUnfinishedMaintenance(facts),
+    ...checkUnfinishedMaintenance(facts, evidence),
     ...checkVersions(facts, evidence),
   ];
 }
@@ -107,13 +108,16 @@ function checkInactiveGuards(facts: Facts): readonly Fault[] {
 }
 
 /** Warns of a `restart` or an `upgrade` that was begun and not finished. */
-function checkUnfinishedMaintenance(facts: Facts): readonly Fault[] {
+function checkUnfinishedMaintenance(facts: Facts, { workloads }: StatusEvidence): readonly Fault[] {
+  const badRelease = badReleaseNotes(facts, workloads);
+  if (badRelease.length > 0) return badRelease.map(errorFromNotice);
   return maintenanceNotes(facts).map((note) => asWarning(errorFromNotice(note)));
 }
 
 function checkVersions(facts: Facts, { versions }: StatusEvidence): readonly Fault[] {
   const differences = findVersionDifferences(facts, versions);
-  return differences.map((difference) =>
-    warning('version-differs', difference.hosts, findingToAdvice(difference).text),
-  );
+  return [
+    ...findAgentsAhead(facts).map((found) => error('version-skew', found.hosts, findingToAdvice(found).text)),
+    ...differences.map((found) => warning('version-differs', found.hosts, findingToAdvice(found).text)),
+  ];
 }

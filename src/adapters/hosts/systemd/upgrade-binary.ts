@@ -87,7 +87,7 @@ export async function inspectBinary(installation: Installation, request: StartRe
     return blocked('layout', `${found.path} is named after its release, in a layout that fleet-role does not know`);
   if (field('writable') === '') return blocked('read-only', `the directory of ${found.path} is read-only`);
   const checksums = await request.releases.checksums(version, architecture);
-  if (checksums.kind === 'unknown') return blocked('release', checksums.why);
+  if (checksums.kind === 'unknown') return blocked(checksums.cause === 'outage' ? 'outage' : 'release', checksums.why);
   // The download and the staged file are compared with this checksum, so the pin holds for both.
   if (pin !== undefined && pin.sha256 !== checksums.value.binary)
     return blocked('pin', `its published checksum for ${architecture} differs from ${K3S_SHA256}`);
@@ -103,7 +103,7 @@ export async function inspectBinary(installation: Installation, request: StartRe
   if (isStaged || !request.builds) return { ...found, staleArchives };
   request.progress(`Downloading k3s ${version}.`);
   const binary = await request.releases.binary(version, architecture);
-  if (binary.kind === 'unknown') return blocked('download', binary.why);
+  if (binary.kind === 'unknown') return blocked(binary.cause === 'outage' ? 'outage' : 'download', binary.why);
   request.progress(`Copying k3s ${version} to ${installation.name}.`);
   const failure = await stage(installation, version, binary.value, checksums.value.binary);
   return failure === null ? { ...found, staleArchives } : blocked('staging', failure);

@@ -2,9 +2,9 @@ import { addAbortListener } from 'node:events';
 import { getProxyUrl } from '@actions/http-client/lib/proxy';
 import { Agent, type Dispatcher, Pool, ProxyAgent, request } from 'undici';
 import { runningTimeout } from '#adapters/os/running-time.js';
-import { realSleep, type Sleep, waitFor } from '#adapters/os/wait.js';
+import { realSleep, retryForAMinute, type Sleep, waitFor } from '#adapters/os/wait.js';
 import { messageOf } from '#core/messages/errors.js';
-import { type Known, known, unknown } from '#core/state/observed/known.js';
+import { type Known, known, outage, unknown } from '#core/state/observed/known.js';
 
 // An upgrade downloads while it holds the cluster lock, so every wait and every size has a limit.
 //
@@ -22,10 +22,9 @@ export interface DownloadOptions {
   readonly sleep?: Sleep;
 }
 
-const ATTEMPTS = 3;
 const IDLE_SECONDS = 60;
 const TOTAL_SECONDS = 1800;
-const MAX_PAUSE_MILLISECONDS = 60_000;
+const MAX_PAUSE_SECONDS = 60;
 const MAX_REDIRECTS = 20;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 
@@ -43,23 +42,23 @@ export async function download(url: string, options: DownloadOptions): Promise<K
   const signal = options.signal === undefined ? deadline : AbortSignal.any([deadline, options.signal]);
   const attempt = async (): Promise<Buffer | Failure> =>
     signal.aborted ? { why: 'was not requested' } : followRedirects(new URL(url), options, signal);
+  const schedule = retryForAMinute({ sleep: options.sleep ?? realSleep(signal), signal });
   const result = await waitFor(attempt, {
-    sleep: options.sleep ?? realSleep(signal),
-    signal,
-    attempts: ATTEMPTS,
-    pauseSeconds: (last, count) => (Buffer.isBuffer(last) ? 0 : pauseAfter(count, last) / 1000),
+    ...schedule,
+    pauseSeconds: (last, count) => Math.max(schedule.pauseSeconds(last, count), readRequestedPause(last)),
     until: (last) => Buffer.isBuffer(last) || !last.isTransient,
   }).finally(cancel);
   if (Buffer.isBuffer(result)) return known(result);
-  if (!signal.aborted) return unknown(`${url} ${result.why}`);
+  if (!signal.aborted) return (result.isTransient ? outage : unknown)(`${url} ${result.why}`);
   const cause = deadline.aborted ? `it took more than ${totalSeconds} seconds` : 'the run was cancelled';
   return unknown(`${url} could not be downloaded: ${cause}`);
 }
 
-/** In milliseconds. Retry-After is a number of seconds or a date. */
-function pauseAfter(attempt: number, { retryAfter = '' }: Failure): number {
-  const requested = /^\d+$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.now();
-  return Math.min(Math.max(attempt * 1000, requested || 0), MAX_PAUSE_MILLISECONDS);
+/** In seconds. Retry-After is a number of seconds or a date. */
+function readRequestedPause(result: Buffer | Failure): number {
+  const { retryAfter = '' } = Buffer.isBuffer(result) ? {} : result;
+  const requested = /^\d+$/.test(retryAfter) ? Number(retryAfter) : (Date.parse(retryAfter) - Date.now()) / 1000;
+  return Math.min(requested || 0, MAX_PAUSE_SECONDS);
 }
 
 async function followRedirects(first: URL, options: DownloadOptions, signal: AbortSignal): Promise<Buffer | Failure> {

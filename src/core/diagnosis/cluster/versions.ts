@@ -1,17 +1,19 @@
-import { isOlderThan, OLDEST_SUPPORTED, versionsDiffer } from '#core/fleet/k3s-version.js';
-import { adviseOnOldVersion } from '#core/fleet/tools/advice.js';
+import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, oldestOf, versionsDiffer } from '#core/fleet/k3s-version.js';
+import { adviseOnOldVersion, spellForInventory } from '#core/fleet/tools/advice.js';
 import { adviseManualRestart, explainManualRestart } from '#core/fleet/tools/collection-headscale.js';
-import { manualLink } from '#core/messages/manual.js';
 import { commandFor } from '#core/messages/option-names.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
+import { memoize } from '#core/state/memoize.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { adviseDowngradeOf, findUpgradeFaults, findUpgradeIssues } from '#core/state/upgrade/faults.js';
+import { serverVersions } from '#core/state/upgrade/out-of-turn.js';
 import {
   findManualUpgrade,
   listHaltedHosts,
   runsHaltedRelease,
+  targetVersionOf,
   upgradesOnApply,
 } from '#core/state/upgrade/progress.js';
 import { listOf, namesOf } from '#core/text/lists.js';
@@ -25,7 +27,7 @@ export function findVersionDifferences(
   // An unfinished upgrade explains the differences, and has a report of its own.
   if (currentMaintenance(facts)?.target) return [];
   // A sleeping agent cannot be upgraded, and may never return.
-  const hosts = facts.hosts.filter((host) => !isDeferred(facts, host));
+  const hosts = facts.hosts.filter((host) => !isDeferred(facts, host) && !isAhead(facts, host));
   const differences = hosts.flatMap((host) => {
     const declared = host.host.k3sVersion;
     const running = host.node?.version ?? versions?.get(host.name);
@@ -39,14 +41,40 @@ export function findVersionDifferences(
   });
 }
 
+const findOldestServerVersion = memoize((facts: Facts): string => oldestOf(serverVersions(facts).values()));
+
+function isAhead(facts: Facts, host: HostFacts): boolean {
+  const isAgent = host.isUp('agent') && !host.entry.leaving;
+  return (
+    isAgent && (minorReleaseOf(host.nodeVersion) ?? 0) > (minorReleaseOf(findOldestServerVersion(facts)) ?? Infinity)
+  );
+}
+
+/** The agents that run a newer minor release than a server, as after a playbook has installed the latest release. */
+export function findAgentsAhead(facts: Facts): readonly ClusterFinding[] {
+  const oldest = findOldestServerVersion(facts);
+  const agents = facts.hosts.filter((host) => isAhead(facts, host));
+  return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
+    const cause = `Kubernetes does not support an agent that is newer than a server, but ${listOf(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
+    const behind = facts.hosts.filter(
+      (host) => host.hasServer && minorReleaseOf(host.nodeVersion) !== minorReleaseOf(version),
+    );
+    if (behind.every((host) => minorReleaseOf(host.declaredVersion) === minorReleaseOf(version)))
+      return { ...finding(cause, describeFix(facts, behind)), hosts: namesOf(group) };
+    const undeclared = group.filter((host) => minorReleaseOf(targetVersionOf(host)) !== minorReleaseOf(oldest));
+    const [first] = undeclared;
+    const edit = first ? `declare ${spellForInventory(first.host, oldest)} for ${listOf(undeclared)}, and ` : '';
+    return { ...finding(cause, `To downgrade, ${edit}${adviseDowngradeOf(group)}`), hosts: namesOf(group) };
+  });
+}
+
 /** An upgrade is advised only if its preflight checks would accept the declared version. */
 function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
   const faults = hosts.flatMap((host) => findUpgradeFaults(facts, host));
   const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
   if (isDowngrade && runsHaltedRelease(facts, hosts))
     return `That release has failed or was abandoned. To go back, ${adviseDowngradeOf(hosts)}`;
-  if (isDowngrade)
-    return `Declare the version that runs. To downgrade k3s instead, see ${manualLink('docs/trouble/upgrade-problems.md#go-back')}.`;
+  if (isDowngrade) return `Declare the version that runs. To downgrade k3s instead, ${adviseDowngradeOf(hosts)}`;
   const tooOld = hosts.find((host) => isOlderThan(host.nodeVersion, OLDEST_SUPPORTED));
   if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
   if (faults[0] !== undefined) return faults[0].message;

@@ -7,8 +7,9 @@ import { estimateMembership, isObserved } from '#core/state/etcd/voters.js';
 import type { Facts } from '#core/state/facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { formatList, listOf, namesOf } from '#core/text/lists.js';
+import { firstSentence } from '#core/text/sentences.js';
 import { listHostsWithoutLogin } from '../cluster/no-login.js';
-import { findVersionDifferences } from '../cluster/versions.js';
+import { findAgentsAhead, findVersionDifferences } from '../cluster/versions.js';
 import { describeTakenOut } from '../drain.js';
 import { finding, findingToNotice } from '../finding.js';
 import { type FailedVoterSummary, summarizeFailedVoters } from '../lost-hosts/failed-voters.js';
@@ -100,6 +101,8 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   if (differs && failedVoters !== null) return rateFailedVoters(failedVoters);
   if (notes.some(isUnapplied)) return rating('error', situation ? null : 'A committed change has not been applied.');
   if (differs) return rating('error');
+  const fault = notes.find(({ code }) => code === 'bad-release' || code === 'version-skew');
+  if (fault !== undefined) return rating('error', firstSentence(fault.message));
   if (situation?.kind === 'interrupted') return rating('pending');
   // A clone may merely be out of date, but a workflow has the newest commit of its branch.
   const { appliedCommit } = facts.state.intent;
@@ -176,7 +179,10 @@ export function buildDriftNotes(latest: Facts, commit: string, changed: readonly
     const invalid = finding(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
     return [findingToNotice('not-applied', { ...invalid, hosts: [] })];
   }
-  const versionNotes = findVersionDifferences(latest).map((each): Note => findingToNotice('version-differs', each));
+  const versionNotes = [
+    ...findAgentsAhead(latest).map((each): Note => findingToNotice('version-skew', each)),
+    ...findVersionDifferences(latest).map((each): Note => findingToNotice('version-differs', each)),
+  ];
   if (changed.length === 0) return versionNotes;
   const unapplied = finding(
     `${inventory} changes ${changed.toSorted().join(', ')}.`,

@@ -23,6 +23,8 @@ export interface UpgradeFault {
   readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';
   /** The cause and the fix, in whole sentences. */
   readonly message: string;
+  /** Set for a downgrade that only a restore makes safe. No option overrides it. */
+  readonly needsRestore?: boolean;
 }
 
 /** An etcd minor release that may only follow a late patch of the previous one. */
@@ -82,9 +84,10 @@ export function checkUpgradePath(
   const [fromMinor, toMinor] = [minorReleaseOf(from), minorReleaseOf(to)];
   if (fromMinor === null || toMinor === null) return [];
   if (toMinor < fromMinor || isOlderThan(to, from)) {
-    const way = mayGoBackInPlace(from, to, hasEtcd) ? '.' : `, or ${adviseRestore(hasEtcd ? 'etcd' : 'sqlite')}`;
-    const message = `${from} to ${to} is a downgrade, and the older release may not read the datastore. Keep ${from}${way}`;
-    return [{ kind: 'downgrade', message }];
+    const cause = `${from} to ${to} is a downgrade`;
+    if (mayGoBackInPlace(from, to, hasEtcd)) return [{ kind: 'downgrade', message: `${cause}.` }];
+    const message = `${cause}, and the older release may not read the datastore. Keep ${from}, or ${adviseRestore(hasEtcd ? 'etcd' : 'sqlite')}`;
+    return [{ kind: 'downgrade', message, needsRestore: true }];
   }
   const faults: UpgradeFault[] = [];
   if (toMinor > fromMinor + 1) {

@@ -21,7 +21,7 @@ export function preflightRefusals(preflight: Preflight): readonly Refusal[] {
 function refuse(preflight: Preflight, result: CheckOutcome): Refusal {
   const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
   const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
-  const isIgnorable = IGNORABLE_CHECKS.includes(code);
+  const isIgnorable = IGNORABLE_CHECKS.includes(code) && !result.isMandatory;
   const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${formatIgnoreOption(code)}.` : '';
   const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
   return {

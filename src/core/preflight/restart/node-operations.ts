@@ -33,8 +33,11 @@ function checkPath({ facts }: Scope, upgraded: HostFacts): readonly CheckResult[
     return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
   const faults = [...findUpgradeFaults(facts, upgraded), ...findPeerFaults(facts, upgraded)];
   if (faults.length === 0) return [result('pass', [name], `${from} to ${to} is a supported step.`)];
-  const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
-  return faults.map(({ message }) => result('failure', [name], message, fix));
+  const edit = `${host.k3sVersion?.variable} in the inventory.`;
+  return faults.map(({ kind, message, needsRestore = false }) => {
+    const fix = kind === 'downgrade' ? `Unless you mean to go back, correct ${edit}` : `Change ${edit}`;
+    return { ...result('failure', [name], message, fix), isMandatory: needsRestore };
+  });
 }
 
 function checkApiOutage({ facts, changing }: Scope, event: 'restart' | 'downtime'): readonly CheckResult[] {

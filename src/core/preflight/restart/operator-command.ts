@@ -1,5 +1,4 @@
 import type { Host } from '#core/fleet/fleet.js';
-import { isOlderThan } from '#core/fleet/k3s-version.js';
 import type { AnsibleRun } from '#core/fleet/tools/ansible-run.js';
 import { adviseSettingToken, inlineTokenFault, writesToken } from '#core/fleet/tools/token.js';
 import { ONE_AT_A_TIME, TOOLS, toolOf } from '#core/fleet/tools/tools.js';
@@ -9,6 +8,8 @@ import { COMMANDS } from '#core/operations/command-properties.js';
 import type { MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { listObjects } from '#core/state/pods/workloads.js';
+import { explainNeedOfRestore } from '#core/state/upgrade/faults.js';
+import { runsOlderVersion } from '#core/state/upgrade/progress.js';
 import { namesOf } from '#core/text/lists.js';
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import type { Scope } from '../scope.js';
@@ -56,16 +57,18 @@ function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): re
     writesToken(command, host) ||
     command.playbooks.some((name) => name === toolOf(host).limitedPlaybook) ||
     command.roles.some((role) => /\bgithub_runner_cluster$/.test(role));
-  const names = hosts
+  const changed = hosts
     .filter(({ host, runsUnderSystemd }) => runsUnderSystemd && installs(host))
-    .filter((host) => isOlderThan(host.nodeVersion, host.declaredVersion))
-    .map(({ name }) => name);
+    .filter((host) => runsOlderVersion(host) || explainNeedOfRestore(host, host.declaredVersion) !== null);
+  const names = namesOf(changed);
   if (names.length === 0) return [];
+  const [restore] = changed.flatMap((host) => explainNeedOfRestore(host, host.declaredVersion) ?? []);
   const evidence =
-    `The inventory declares a newer k3s for ${listObjects(names)}, ` +
+    `The inventory declares ${restore ? 'an older' : 'a newer'} k3s for ${listObjects(names)}, ` +
     'which the playbook would install without the checks of an upgrade.';
   const status = command.selectsTasks ? 'warning' : 'failure';
-  return [createResultBuilder('version-skew')(status, names, evidence, `Run ${commandFor('upgrade')} first.`)];
+  const fix = restore ?? `Run ${commandFor('upgrade')} first.`;
+  return [{ ...createResultBuilder('version-skew')(status, names, evidence, fix), isMandatory: restore !== undefined }];
 }
 
 function checkMissingToken(command: AnsibleRun, hosts: readonly Host[]): readonly CheckResult[] {

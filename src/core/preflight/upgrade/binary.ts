@@ -8,7 +8,7 @@ import type { BinaryEvidence, BinaryObstacle, HostProbes } from '#core/state/obs
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import { compareWithServers } from '../hosts.js';
 import type { Scope } from '../scope.js';
-import { MAX_KUBELET_SKEW, requireRelease, type Start } from '../starts.js';
+import { MAX_KUBELET_SKEW, protectDatastore, requireRelease, type Start } from '../starts.js';
 
 /**
  * Checks the binary that each systemd unit will start: the installed one in a restart, and the target in an upgrade.
@@ -50,7 +50,7 @@ function checkSameVersion(
   const evidence =
     `${label} is k3s ${installed.value}, but the node runs ${node?.version}, ` +
     'so a restart would change its version.';
-  return [result('failure', [name], evidence, fix)];
+  return [protectDatastore(host, installed.value, result('failure', [name], evidence, fix))];
 }
 
 /** Whether the release that an upgrade asks for can be installed on the host. */
@@ -64,7 +64,7 @@ function checkTarget(
   const result = createResultBuilder('binary');
   if (obstacle !== null) {
     // A fault of the release or its download is the same on every host, so the results for it are merged into one.
-    const place = obstacle.kind === 'release' || obstacle.kind === 'download' ? '' : ` on ${name}`;
+    const place = ['release', 'download', 'outage'].includes(obstacle.kind) ? '' : ` on ${name}`;
     const evidence = `k3s ${version} cannot be installed${place}: ${obstacle.why}.`;
     return [requireRelease({ version }, result('failure', [name], evidence, describeFix(scope, host, obstacle)))];
   }
@@ -101,6 +101,8 @@ function describeFix({ facts }: Scope, { host }: HostFacts, { kind }: BinaryObst
       );
     case 'download':
       return 'Run this again. If a mirror fails in the same way, copy the release to it again.';
+    case 'outage':
+      return 'That server has been down or unreachable for a minute. Run this again once it answers.';
     case 'release':
       return `Check ${host.k3sVersion?.variable} and the ${optionNamed('k3s-mirror')}, then run this again.`;
     case 'pin':

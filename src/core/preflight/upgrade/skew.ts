@@ -1,6 +1,7 @@
 import { isOlderThan, minorReleaseOf, oldestOf, versionsDiffer } from '#core/fleet/k3s-version.js';
 import { spellForInventory } from '#core/fleet/tools/advice.js';
 import { mayGoBackInPlace } from '#core/fleet/upgrade/upgrade-path.js';
+import { commandFor } from '#core/messages/option-names.js';
 import { APPLY, quoteCommands } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -29,6 +30,16 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
     .map((each) => ({ kind: 'declare', host: each.name, role: each.isMember ? 'server' : 'agent' }) as const);
   const fix = `Only some servers have been upgraded. Revert the role change, and run ${quoteCommands(APPLY, upgrade)} before you make it again.`;
   return { fix, actions: [...reverts, APPLY, upgrade] };
+}
+
+/** For a host that is to join the servers with another release than theirs, if `adviseOnSkew` has no advice. */
+export function adviseOnOtherRelease(facts: Facts, { name, host, nodeVersion }: HostFacts, installed: string): string {
+  const oldest = oldestOf(serverVersions(facts).values());
+  if (mayGoBackInPlace(installed, oldest, true))
+    return `After this change, declare the newer release for every node, and run ${commandFor('upgrade')}.`;
+  if (nodeVersion !== installed) return `Install k3s ${oldest} on ${name}, and run this again.`;
+  const downgrade = { kind: 'maintenance', mode: 'upgrade', host: name, ignorePreflight: ['upgrade-path'] } as const;
+  return `Declare ${spellForInventory(host, oldest)} for ${name}, run ${quoteCommands(downgrade)}, and then run this again.`;
 }
 
 function adviseCatchingUp(facts: Facts, agent: HostFacts, version: string): Fix {

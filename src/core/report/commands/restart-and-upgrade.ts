@@ -7,7 +7,7 @@ import { count } from '#core/text/sentences.js';
 import type { RunReport } from '../run-report.js';
 import { describeAvailability, describeDisruption, formatTypicalDuration } from '../summary/impact.js';
 import { type FindingLines, NOTHING_CHANGED, type Summary } from '../summary/parts.js';
-import { describePurpose } from '../summary/purpose.js';
+import { describePurpose, isDowngrade } from '../summary/purpose.js';
 import { describeCourseOfRefusedRun } from '../summary/steps-despite-refusals.js';
 import { countDoneSteps, describeProgress, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
@@ -50,9 +50,11 @@ export function describeRestartedHosts({ request, outcome }: MaintenanceGoal): r
   return sentences.length === 0 ? [] : [sentences.join(' ')];
 }
 
-function describeRefused(report: RunReport, { request }: MaintenanceGoal, plan: ClusterPlan): string {
+const nameRun = (goal: MaintenanceGoal): string => (isDowngrade(goal) ? 'downgrade' : goal.request.mode);
+
+function describeRefused(report: RunReport, goal: MaintenanceGoal, plan: ClusterPlan): string {
   const done = countDoneSteps(plan.steps);
-  if (done > 0) return `The ${request.mode} stopped after ${count(done, 'step')}.`;
+  if (done > 0) return `The ${nameRun(goal)} stopped after ${count(done, 'step')}.`;
   return `No node was changed. ${describeCourseOfRefusedRun(report, plan)}`.trimEnd();
 }
 
@@ -68,7 +70,7 @@ function summarizeDryRun(goal: MaintenanceGoal, plan: ClusterPlan, { firstFindin
   // A run that only finishes or abandons an earlier one restarts no host, so it has no impact to describe.
   if (goal.hosts.length === 0) return { body: [purpose, ...firstFinding], closing: [NOTHING_CHANGED] };
   const minutes = formatTypicalDuration(plan.steps);
-  const duration = `The ${goal.request.mode} takes about ${minutes}, plus any wait for running jobs.`;
+  const duration = `The ${nameRun(goal)} takes about ${minutes}, plus any wait for running jobs.`;
   return {
     body: [purpose, describeDisruption(plan), ...describeAvailability(plan), ...firstFinding, ...preflight],
     closing: [`${NOTHING_CHANGED} ${duration} This command is experimental.`],

@@ -9,6 +9,7 @@ import { formatList } from '#core/text/lists.js';
 import { count } from '#core/text/sentences.js';
 import type { RunReport } from '../run-report.js';
 import { selectFindings } from '../select-findings.js';
+import { isDowngrade } from './purpose.js';
 import { listChangedHosts } from './steps-despite-refusals.js';
 
 /** The other goals are called by the command that has them, such as "the apply". */
@@ -33,8 +34,8 @@ export function describeWhatFailed(report: RunReport, plan: ClusterPlan, host: s
   const { mode } = report.plan;
   if (report.failures[0]?.isUnconfirmed) return `The ${mode} has stopped.`;
   if (plan.failedUpgrade !== undefined) {
-    const { release, host: failed, restored } = plan.failedUpgrade;
-    return `The upgrade to ${release} failed on ${failed}${restored === null ? '' : `, which is back on ${restored}`}.`;
+    const { release, host: failed, restored, kind } = plan.failedUpgrade;
+    return `The ${kind} to ${release} failed on ${failed}${restored === null ? '' : `, which is back on ${restored}`}.`;
   }
   const steps = plan.steps.filter((each) => host === undefined || each.host === host);
   const next = steps.find(({ state }) => state !== 'done');
@@ -66,7 +67,8 @@ function nameOperation(plan: ClusterPlan, step: PlannedStep | undefined, host = 
   const goal = goals.find(({ hosts }) => hosts.includes(step?.host ?? host)) ?? goals[0] ?? purpose[0];
   if (goal === undefined) return undefined;
   const name = OPERATIONS[goal.kind];
-  if (goal.kind === 'upgrade' && goal.versions.length > 0) return `${name} to ${formatList(goal.versions)}`;
+  if (goal.kind === 'upgrade' && goal.versions.length > 0)
+    return `${isDowngrade(goal) ? 'downgrade' : name} to ${formatList(goal.versions)}`;
   return changesRoles(goal) && !goal.hosts.includes(host) ? `${name} of ${formatList(goal.hosts)}` : name;
 }
 

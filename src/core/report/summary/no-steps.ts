@@ -112,7 +112,7 @@ function describeVersionChanges(
       settings?.upgradesOnApply && !isObserved && !basis
         ? ' It drains and upgrades any node that runs an older release.'
         : '';
-    return `The declared k3s version goes back (${versions}), but an apply downgrades no working node.${others}`;
+    return `The declared k3s version ${isObserved || basis ? 'is older than the one that runs' : 'goes back'} (${versions}), but an apply downgrades no working node.${others}`;
   }
   if (!isEnabled || changes.some(({ from }) => isOlderThan(from ?? '', OLDEST_SUPPORTED)))
     return `The k3s version (${versions}) is left to your playbook.`;

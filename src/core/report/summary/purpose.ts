@@ -1,7 +1,7 @@
 // Words the goals of a plan as one line, such as "Promote n4 to server and demote n3 to agent."
 
 import { findRoleVariable } from '#core/fleet/diff/causes.js';
-import { versionsDiffer } from '#core/fleet/k3s-version.js';
+import { isOlderThan, versionsDiffer } from '#core/fleet/k3s-version.js';
 import { changesMemberList, isDisruptive, startsService } from '#core/operations/step-properties.js';
 import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '#core/plan/outline/goals.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
@@ -105,10 +105,17 @@ function describeMaintenance(goal: MaintenanceGoal, cluster: string): string {
   const order = hosts.length > 1 && goal.isOrdered ? ', in that order' : '';
   if (request.allowsUnchanged) return `Run your command for ${formatList(hosts)}${order}.`;
   let action = `Restart k3s on ${formatList(hosts)}`;
-  if (kind === 'upgrade') action = `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`;
+  if (kind === 'upgrade')
+    action = `${isDowngrade(goal) ? 'Downgrade' : 'Upgrade'} ${formatList(hosts)} to k3s ${formatList(versions)}`;
   if (kind === 'upgrade' && listReplacedVersions(goal).length === 0 && goal.previousVersions.length > 0)
     action = `Restart ${formatList(hosts)} with k3s ${formatList(versions)}`;
   return `${action}${request.usesCommand ? ' with your command' : ''}${order}.`;
+}
+
+/** Whether every node that changes its release gets an older one. */
+export function isDowngrade(goal: MaintenanceGoal): boolean {
+  const replaced = listReplacedVersions(goal);
+  return replaced.length > 0 && replaced.every((each) => goal.versions.every((version) => isOlderThan(version, each)));
 }
 
 /** Empty after a revert, if the upgrade only restarts a node that a cancelled run has left with its old release. */

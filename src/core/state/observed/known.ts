@@ -4,6 +4,11 @@
 export interface Unknown {
   readonly kind: 'unknown';
   readonly why: string;
+  /**
+   * - `not-running`: the host showed that the process which would report the value is not running.
+   * - `outage`: the server of a download has failed every attempt.
+   */
+  readonly cause?: 'not-running' | 'outage';
 }
 
 /** The result of an observation that can fail. */
@@ -21,15 +26,14 @@ export function valueOr<T, F>(fact: Known<T>, fallback: F): T | F {
   return fact.kind === 'known' ? fact.value : fallback;
 }
 
-/** A value is unknown because the host showed that the process which would report it is not running. */
-interface NotRunning extends Unknown {
-  readonly cause: 'not-running';
-}
-
-export function notRunning(why: string): NotRunning {
+export function notRunning(why: string): Unknown {
   return { ...unknown(why), cause: 'not-running' };
 }
 
-export function isNotRunning(fact: Unknown): boolean {
-  return 'cause' in fact && fact.cause === 'not-running';
+export function isNotRunning({ cause }: Unknown): boolean {
+  return cause === 'not-running';
+}
+
+export function outage(why: string): Unknown {
+  return { ...unknown(why), cause: 'outage' };
 }

@@ -72,7 +72,7 @@ export interface ImageEvidence {
 
 /** Why fleet-role cannot install a release. `why` is a clause. */
 export interface BinaryObstacle {
-  readonly kind: 'layout' | 'read-only' | 'release' | 'pin' | 'download' | 'space' | 'staging';
+  readonly kind: 'layout' | 'read-only' | 'release' | 'pin' | 'download' | 'outage' | 'space' | 'staging';
   readonly why: string;
 }
 

@@ -30,8 +30,13 @@ export function ownMaintenance(facts: Facts): MaintenanceRecord | null {
 
 /** The time until which another run's command may be changing the active host; null if none can be. */
 export function openDeadline(facts: Facts): number | null {
-  const deadline = currentMaintenance(facts)?.active?.deadline ?? null;
-  return deadline !== null && deadline > (facts.state.observed.time ?? 0) ? deadline : null;
+  const { active, usesCommand } = currentMaintenance(facts) ?? {};
+  if (!active?.deadline || active.deadline <= (facts.state.observed.time ?? 0)) return null;
+  // A server with SQLite gets many minutes for its backup, and cannot clear the deadline while it is down. The restart
+  // ends with the start of k3s, so a new process that works shows that it is over.
+  const host = facts.host(active.host);
+  const hasRestarted = host?.isOnSqlite && host.isInService && host.service('server')?.instance !== active.instance;
+  return hasRestarted && !usesCommand ? null : active.deadline;
 }
 
 export function hasActiveGuards(host: HostFacts): boolean {

@@ -66,6 +66,12 @@ export function findPeerFaults(facts: Facts, { declaredVersion, isMember }: Host
     .filter(({ kind }) => kind !== 'downgrade');
 }
 
+/** Why the host's datastore forbids it to start `version`, with the way out. Null if it does not. */
+export function explainNeedOfRestore({ nodeVersion, isMember, isOnSqlite }: HostFacts, version: string): string | null {
+  const [fault] = isMember || isOnSqlite ? checkUpgradePath(nodeVersion, version, isMember) : [];
+  return fault?.needsRestore ? fault.message : null;
+}
+
 /** How hosts that run a newer version get the declared one, as an imperative clause; null without a host. */
 export function adviseDowngradeOf(hosts: readonly HostFacts[]): string | null {
   const server = hosts.find(({ isMember, isOnSqlite }) => isMember || isOnSqlite);

@@ -2,11 +2,12 @@ import type { Host } from '#core/fleet/fleet.js';
 import { isOlderThan, oldestOf, parseK3sVersion, versionsDiffer } from '#core/fleet/k3s-version.js';
 import { mayGoBackInPlace } from '#core/fleet/upgrade/upgrade-path.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
+import type { Turn } from '#core/operations/step.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { isDeferred } from '../lost-hosts/absence.js';
 import { memoize } from '../memoize.js';
-import { currentMaintenance } from '../restart/maintenance-progress.js';
+import { currentMaintenance, ownMaintenance, stateBeforeRestart } from '../restart/maintenance-progress.js';
 
 // How far the nodes are from the declared k3s version, and whether an upgrade to it has gone wrong.
 //
@@ -177,4 +178,20 @@ export function findNodeAwaitingWorkloads(facts: Facts): HostFacts | undefined {
 export function continuesOnApply(facts: Facts): boolean {
   const { host, usesCommand } = currentMaintenance(facts) ?? {};
   return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
+}
+
+/** Null unless this run keeps the record of a restart or an upgrade. */
+export function describeTurn(facts: Facts, host: HostFacts): Turn | null {
+  const record = ownMaintenance(facts);
+  if (record === null) return null;
+  const listNodes = (names: readonly string[], test = (_: HostFacts) => true): readonly string[] =>
+    facts.hosts.flatMap((each) => (names.includes(each.name) && test(each) ? (each.host.nodeName ?? []) : []));
+  const isGivenUp = (each: HostFacts): boolean =>
+    runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
+  const later = record.target === null ? [] : record.pending.filter((name) => name !== host.name);
+  return {
+    finished: listNodes(record.finished),
+    unrepaired: listNodes(later, (each) => each.isInService && !each.isTakenOut && isGivenUp(each)),
+    hasNewRelease: isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion),
+  };
 }

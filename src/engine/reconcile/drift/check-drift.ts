@@ -11,6 +11,7 @@ import { makePlan } from '#core/plan/make-plan.js';
 import { asPlainApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
 import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
+import { badReleaseNotes, listSuspectHosts } from '#core/plan/restart/maintenance/bad-release.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
 import { type Assessment, type AssessOptions, assess, factsOf } from '../assess/assess.js';
@@ -44,6 +45,12 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   plan = { ...plan, notes: [...buildDriftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes] };
 
   if (clients === undefined) return { ...plan, drift: rateDrift(facts, plan) };
+
+  const hasSuspects = listSuspectHosts(factsAtHead).length > 0 && facts.members.isApiUp;
+  const workloads = hasSuspects ? await clients.cluster.observeWorkloads(facts.members.apiServers) : null;
+  const badRelease = badReleaseNotes(factsAtHead, workloads);
+  if (badRelease.length > 0)
+    plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
 
   const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
   const { state } = apply === null ? factsAtHead : factsOf(apply);

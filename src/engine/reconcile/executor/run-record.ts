@@ -75,7 +75,12 @@ export async function recordHaltedUpgrade(run: ClusterRun, upgrade: NodeUpgrade 
   const record = currentMaintenance(facts);
   const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
   // While a node is in progress, the record itself shows the failure.
-  const failedLater = record?.active === null && findFailedNode(facts) ? record.target : null;
+  const hasFailedPods = run.outcome.failures.some(
+    (each) =>
+      each.kind === 'step' && each.step.action === 'await-workloads' && record?.finished.includes(each.step.host),
+  );
+  const failedLater =
+    record && (hasFailedPods || (record.active === null && findFailedNode(facts))) ? record.target : null;
   const failed = failedInRepair ?? failedLater;
   if (failed === null || !(await lock.verifyOrAbort()).ok) return;
   const haltedUpgrade = formatHalted(facts, failed);

@@ -1,5 +1,6 @@
 // Gathers the evidence for the preflight checks from the hosts. `scope` is the plan that is being checked.
 
+import { retryForAMinute, waitFor } from '#adapters/os/wait.js';
 import type { Step } from '#core/operations/step.js';
 import type { ConfigEvidence } from '#core/preflight/hosts.js';
 import type { Route } from '#core/preflight/ports.js';
@@ -7,10 +8,14 @@ import { canProbe, type Scope } from '#core/preflight/scope.js';
 import type { Start } from '#core/preflight/starts.js';
 import { listHostsLosingCgroupV1 } from '#core/preflight/upgrade/known-issues.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { valueOr } from '#core/state/observed/known.js';
 import type { HostProbes } from '#core/state/observed/preflight-evidence.js';
 import { type Clients, hostLimit } from '../clients.js';
 
 type StartStep = Step & { readonly action: 'prepare-service' | 'restart-service' | 'run-command' };
+
+/** Docker has no exit status for a registry that is briefly down, and does not retry the request for a manifest. */
+const REGISTRY_OUTAGE = /\b50[0234] [A-Z]|(?:i\/o|handshake) timeout|Client\.Timeout|connection reset/;
 
 /** Probes the servers and the hosts that the plan affects. Each also tests those of `routes` that begin at it. */
 export async function probeHosts(scope: Scope, routes: readonly Route[], clients: Clients): Promise<HostProbes> {
@@ -55,7 +60,11 @@ export async function inspectStarts(
       // Only the restart of an upgrade has a version. Any other start has to suit the servers.
       const version = step.action === 'restart-service' ? step.version : undefined;
       const versions = version === undefined ? serverVersions : [version];
-      const evidence = await clients.hosts.inspectStart(host.host, { step, versions, builds, progress }, template);
+      const request = { step, versions, builds, progress };
+      const evidence = await waitFor(() => clients.hosts.inspectStart(host.host, request, template), {
+        ...retryForAMinute(clients),
+        until: (found) => !REGISTRY_OUTAGE.test(valueOr(found, null)?.image?.error ?? ''),
+      });
       const restartsUnit = host.runsUnderSystemd && step.action !== 'prepare-service';
       starts.push({ host, role: step.role, version, restartsUnit, evidence });
     }

@@ -30,9 +30,10 @@ export function checkAgentAheadOfServers(facts: Facts, host: HostFacts): readonl
  */
 export function checkPathOfFailedNode(facts: Facts, host: HostFacts): readonly Refusal[] {
   const ahead = runsOlderVersion(host) ? checkAgentAheadOfServers(facts, host) : [];
-  if (ahead.length > 0 || ignoresCheck(facts.state.intent, 'upgrade-path')) return ahead;
+  if (ahead.length > 0) return ahead;
   const [fault] = [...findUpgradeFaults(facts, host), ...findPeerFaults(facts, host)];
-  if (fault === undefined) return [];
+  if (fault?.needsRestore) return refuse('preflight', host, `On ${host.name}, ${fault.message}`);
+  if (fault === undefined || ignoresCheck(facts.state.intent, 'upgrade-path')) return [];
   const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${formatIgnoreOption('upgrade-path')}.`;
   return refuse('preflight', host, message);
 }

@@ -62,11 +62,14 @@ export function withFailedUpgrade(
     ? adviseOnOnlyServer(host, previous, restore)
     : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
   const fault = describeFaultOfHost(host, upgrade.release, previous);
-  const choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
+  const kind = isOlderThan(upgrade.release, previous ?? '') ? ('downgrade' as const) : ('upgrade' as const);
+  let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
+  // The older release is the way back itself, and no apply continues a downgrade.
+  if (kind === 'downgrade') choices = [`To retry, fix that and run ${quoteCommands(command)}.`];
   const notes: Note[] = isApiUp
     ? []
     : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: MANUAL }];
-  const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices };
+  const failedUpgrade = { kind, host: host.name, release: upgrade.release, restored, choices };
   return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 

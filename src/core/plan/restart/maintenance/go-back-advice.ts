@@ -19,6 +19,7 @@ import type { HostFacts } from '#core/state/host-facts.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import {
   findFailedNode,
+  findNodeAwaitingWorkloads,
   findUnstartedRelease,
   isDown,
   isHalted,
@@ -37,8 +38,8 @@ import { isSafeToRollBack } from './roll-back.js';
 import { listUnfinishedHosts } from './select-hosts.js';
 
 // The advice on giving up a k3s release whose upgrade has not finished. It names the way that loses least:
-// - If only agents are unfinished, they alone go back, and the servers keep the new release.
-// - If the servers have got a patch release, all nodes go back in place.
+// - If the release does not start on an agent, the unfinished agents alone go back, and the servers keep the new release.
+// - If a patch release has failed on a server, or has broken pods, all nodes go back in place.
 // - If a server has run a new minor release, the operator restores a backup, or declares a later release with a fix.
 //
 // For example, v1.36.2 works on the servers, but crashes on the agent n4. Reverting the commit would need a restore,
@@ -68,17 +69,30 @@ export function declareAgainFor(hosts: readonly [HostFacts, ...HostFacts[]], ver
   return `${declareAgain(first, version)} for ${formatList(namesOf(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 
-/** A clause for the edit and the commands that take back a release which is still declared. */
-export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade: MaintenanceCommand): string {
-  const unfinished = listUnfinishedHosts(facts, record);
-  const failed = findFailedNode(facts) ?? unfinished[0];
-  const previous = failed && findPreviousVersion(facts, record, failed);
+/**
+ * A clause for the edit and the commands that take back a release which is still declared. `broken` is a host on which
+ * the release is seen to break pods.
+ */
+export function describeWayBack(
+  facts: Facts,
+  record: MaintenanceRecord | null,
+  upgrade: MaintenanceCommand,
+  broken?: HostFacts,
+): string {
+  const unfinished = record === null ? [] : listUnfinishedHosts(facts, record);
+  const failed = broken ?? findFailedNode(facts) ?? unfinished[0];
+  const previous = failed && findPreviousVersion(facts, record ?? { active: null, target: failed.nodeVersion }, failed);
   // Only the operator knows whether their command can install an older release.
-  if (!failed || !previous || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
+  if (!failed || !previous || record?.usesCommand) return `see ${manualLink(GO_BACK)}.`;
 
   // The hosts that still wait would get the release next, so the edit has to cover them too.
-  const affected = [...new Set([failed, ...unfinished])];
-  const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
+  let affected = [failed, ...unfinished];
+  if (broken !== undefined || findNodeAwaitingWorkloads(facts) !== undefined) {
+    // Pods move between the nodes, so any node with the release may break them. Servers keep it only to avoid a restore.
+    const keepsServers = findServerNeedingRestore(facts, () => previous) !== undefined;
+    affected = [...affected, ...facts.hosts.filter((host) => !(host.hasServer && keepsServers))];
+  }
+  const [first, ...others] = [...new Set(affected)].filter(({ entry }) => !entry.leaving);
   const isLimitedToAgents = !affected.some((host) => host.hasServer) && targetVersionOf(failed) !== '';
   if (first && isLimitedToAgents) return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
   return describeTakingAllBack(facts, upgrade, failed, previous);
@@ -106,7 +120,11 @@ export function findFaultOfHost(facts: Facts): string | null {
 }
 
 /** The release that the failed node returns to; null if the record has none that is older than the upgrade's. */
-function findPreviousVersion(facts: Facts, { active, target }: MaintenanceRecord, failed: HostFacts): string | null {
+function findPreviousVersion(
+  facts: Facts,
+  { active, target }: Pick<MaintenanceRecord, 'active' | 'target'>,
+  failed: HostFacts,
+): string | null {
   // An agent may have run another release than the servers.
   const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
   const version = own ?? recordedWayBack(facts).release;

@@ -84,7 +84,10 @@ export function describeUnfinished(
     host.name !== active?.host && host.isInService && runsVersion(host, target ?? '');
   const caughtUp = namesOf(facts.hosts.filter(hasCaughtUp));
   const pending = record.pending.filter((name) => !caughtUp.includes(name));
-  const work = target === null ? 'A restart' : `An upgrade to ${target}`;
+  const isDowngrade = facts.hosts.some(
+    (host) => pending.includes(host.name) && runsNewerVersion(host) && isAmong(host.declaredVersion, target),
+  );
+  const work = target === null ? 'A restart' : `${isDowngrade ? 'A downgrade' : 'An upgrade'} to ${target}`;
   const progress =
     pending.length === 0 ? 'awaits its final health check' : `has not finished on ${listObjects(pending)}`;
   const sentences = [`${work} ${progress}.`];

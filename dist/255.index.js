@@ -22,10 +22,9 @@ export const modules = {
 
 
 
-const ATTEMPTS = 3;
 const IDLE_SECONDS = 60;
 const TOTAL_SECONDS = 1800;
-const MAX_PAUSE_MILLISECONDS = 60_000;
+const MAX_PAUSE_SECONDS = 60;
 const MAX_REDIRECTS = 20;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 async function download(url, options) {
@@ -33,23 +32,23 @@ async function download(url, options) {
     const { signal: deadline, cancel } = (0,_adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_4__/* .runningTimeout */ .X2)(totalSeconds);
     const signal = options.signal === undefined ? deadline : AbortSignal.any([deadline, options.signal]);
     const attempt = async () => signal.aborted ? { why: 'was not requested' } : followRedirects(new URL(url), options, signal);
-    const result = await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__/* .waitFor */ .f)(attempt, {
-        sleep: options.sleep ?? (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__/* .realSleep */ .u)(signal),
-        signal,
-        attempts: ATTEMPTS,
-        pauseSeconds: (last, count) => (Buffer.isBuffer(last) ? 0 : pauseAfter(count, last) / 1000),
+    const schedule = (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__/* .retryForAMinute */ .vq)({ sleep: options.sleep ?? (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__/* .realSleep */ .uk)(signal), signal });
+    const result = await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__/* .waitFor */ .fm)(attempt, {
+        ...schedule,
+        pauseSeconds: (last, count) => Math.max(schedule.pauseSeconds(last, count), readRequestedPause(last)),
         until: (last) => Buffer.isBuffer(last) || !last.isTransient,
     }).finally(cancel);
     if (Buffer.isBuffer(result))
         return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .known */ .eO)(result);
     if (!signal.aborted)
-        return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .unknown */ .L5)(`${url} ${result.why}`);
+        return (result.isTransient ? _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .outage */ .Qe : _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .unknown */ .L5)(`${url} ${result.why}`);
     const cause = deadline.aborted ? `it took more than ${totalSeconds} seconds` : 'the run was cancelled';
     return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .unknown */ .L5)(`${url} could not be downloaded: ${cause}`);
 }
-function pauseAfter(attempt, { retryAfter = '' }) {
-    const requested = /^\d+$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.now();
-    return Math.min(Math.max(attempt * 1000, requested || 0), MAX_PAUSE_MILLISECONDS);
+function readRequestedPause(result) {
+    const { retryAfter = '' } = Buffer.isBuffer(result) ? {} : result;
+    const requested = /^\d+$/.test(retryAfter) ? Number(retryAfter) : (Date.parse(retryAfter) - Date.now()) / 1000;
+    return Math.min(requested || 0, MAX_PAUSE_SECONDS);
 }
 async function followRedirects(first, options, signal) {
     try {

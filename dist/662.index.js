@@ -2636,13 +2636,13 @@ async function readFailure(github, run) {
 async function listRuns({ github, path, branch }, event) {
     const query = new URLSearchParams({ branch, event, per_page: '100' });
     const read = () => github.send('GET', `actions/runs?${query}`);
-    const retry = { sleep: (0,wait/* realSleep */.u)(), pauseSeconds: PAUSE_SECONDS, attempts: READ_ATTEMPTS };
-    const page = (await (0,wait/* waitFor */.f)(() => read().catch((0,github_cli/* ignoreStatus */.NK)([500, 502, 503, 504], null)), retry)) ?? (await read());
+    const retry = { sleep: (0,wait/* realSleep */.uk)(), pauseSeconds: PAUSE_SECONDS, attempts: READ_ATTEMPTS };
+    const page = (await (0,wait/* waitFor */.fm)(() => read().catch((0,github_cli/* ignoreStatus */.NK)([500, 502, 503, 504], null)), retry)) ?? (await read());
     return page.workflow_runs.filter((run) => run.path.split('@')[0] === path);
 }
 async function awaitRun(target, event, isWanted) {
-    const poll = (minutes, until) => (0,wait/* waitFor */.f)(async () => (await listRuns(target, event)).find(isWanted), {
-        sleep: (0,wait/* realSleep */.u)(),
+    const poll = (minutes, until) => (0,wait/* waitFor */.fm)(async () => (await listRuns(target, event)).find(isWanted), {
+        sleep: (0,wait/* realSleep */.uk)(),
         pauseSeconds: (_, attempt) => Math.min(attempt / 2, PAUSE_SECONDS),
         attempts: (minutes * 60) / PAUSE_SECONDS,
         until,

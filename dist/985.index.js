@@ -1645,8 +1645,8 @@ async function findMergedPullRequest(github, query) {
         return { reason, isDirectPush: indexed.length === 0 };
     }
     logger?.info(`Waiting for GitHub to list the pull request of commit ${commit}.`);
-    const late = await (0,wait/* waitFor */.f)(async () => findFirstMerge(await listIndexed(github, query), commits) ?? null, {
-        sleep: (0,wait/* realSleep */.u)(signal),
+    const late = await (0,wait/* waitFor */.fm)(async () => findFirstMerge(await listIndexed(github, query), commits) ?? null, {
+        sleep: (0,wait/* realSleep */.uk)(signal),
         pauseSeconds: INDEX_PAUSE_SECONDS,
         attempts: 1 + (INDEX_WAIT_MINUTES * 60) / INDEX_PAUSE_SECONDS,
         ...(signal && { signal }),
@@ -2307,8 +2307,8 @@ function sshLogin(directory, socket, args, { signal, usesUserSshConfig, clocks, 
             return hasSlept() || ((0,failures/* lacksNetwork */.xS)(log) && nextAttemptAt < reconnectsUntil);
         };
         const until = (each) => each.ok || !mayRetry(each.reason);
-        const result = await (0,wait/* waitFor */.f)(attempt, {
-            sleep: (0,wait/* realSleep */.u)(signal),
+        const result = await (0,wait/* waitFor */.fm)(attempt, {
+            sleep: (0,wait/* realSleep */.uk)(signal),
             signal,
             pauseSeconds: LOGIN_RETRY_SECONDS,
             until,
@@ -2955,7 +2955,7 @@ async function despiteOutage(options, request) {
         deadline ??= (0,_adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_1__/* .runningTime */ .XX)(options) + API_OUTAGE_SECONDS * 1000;
         return ok || (0,_adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_1__/* .runningTime */ .XX)(options) >= deadline;
     };
-    return (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .f)(request, { sleep, signal, pauseSeconds: API_RETRY_SECONDS, until });
+    return (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .fm)(request, { sleep, signal, pauseSeconds: API_RETRY_SECONDS, until });
 }
 
 
@@ -3106,7 +3106,7 @@ const POLL_SECONDS = 2.5;
 async function poll(seconds, options, check, pause = () => POLL_SECONDS) {
     const { sleep, signal } = options;
     const deadline = (0,_adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_3__/* .runningTime */ .XX)(options) + seconds * 1000;
-    const result = await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .f)(check, {
+    const result = await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .fm)(check, {
         sleep,
         signal,
         pauseSeconds: pause,
@@ -3387,7 +3387,7 @@ async function acquireLock(servers, options) {
         }
         return null;
     };
-    return (await (0,wait/* waitFor */.f)(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
+    return (await (0,wait/* waitFor */.fm)(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
 }
 async function readIfHeldBy(servers, holder) {
     const leases = await readLeases(servers);
@@ -3455,7 +3455,7 @@ function hold(servers, holder, acquired, renewedAt, options) {
                 return step_result.OK;
             const check = trustsRenewal ? renewOrCheck : checkAndRenew;
             const deadline = (0,running_time/* runningTime */.XX)(options) + LOST_SECONDS * 1000;
-            const isHeld = await (0,wait/* waitFor */.f)(async () => (await confirm(check)) && areNodesWritten(), {
+            const isHeld = await (0,wait/* waitFor */.fm)(async () => (await confirm(check)) && areNodesWritten(), {
                 sleep,
                 signal,
                 pauseSeconds: LOCK_POLL_SECONDS,
@@ -3583,8 +3583,9 @@ function runningTimeout(seconds) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   f: () => (/* binding */ waitFor),
-/* harmony export */   u: () => (/* binding */ realSleep)
+/* harmony export */   fm: () => (/* binding */ waitFor),
+/* harmony export */   uk: () => (/* binding */ realSleep),
+/* harmony export */   vq: () => (/* binding */ retryForAMinute)
 /* harmony export */ });
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
 
@@ -3598,6 +3599,11 @@ async function waitFor(check, wait) {
         if (seconds > 0)
             await sleep(seconds * 1000);
     }
+}
+const RETRY_PAUSE_SECONDS = [1, 2, 4, 8, 15, 30];
+function retryForAMinute({ sleep, signal }) {
+    const pauseSeconds = (_, attempt) => RETRY_PAUSE_SECONDS[attempt - 1] ?? 0;
+    return { sleep, signal, attempts: RETRY_PAUSE_SECONDS.length + 1, pauseSeconds };
 }
 function realSleep(signal) {
     return (milliseconds) => (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(milliseconds, undefined, { signal }).catch(() => { });
@@ -4679,16 +4685,18 @@ function describeUnknownNodes(names) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $: () => (/* binding */ findAgentsAhead),
 /* harmony export */   U: () => (/* binding */ findVersionDifferences)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
 /* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37955);
-/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8345);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(21809);
 /* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92336);
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35498);
 /* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38668);
@@ -4703,10 +4711,11 @@ function describeUnknownNodes(names) {
 
 
 
+
 function findVersionDifferences(facts, versions) {
     if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts)?.target)
         return [];
-    const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeferred */ .uF)(facts, host));
+    const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host) && !isAhead(facts, host));
     const differences = hosts.flatMap((host) => {
         const declared = host.host.k3sVersion;
         const running = host.node?.version ?? versions?.get(host.name);
@@ -4719,13 +4728,32 @@ function findVersionDifferences(facts, versions) {
         return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
     });
 }
+const findOldestServerVersion = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_11__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__/* .serverVersions */ .H)(facts).values()));
+function isAhead(facts, host) {
+    const isAgent = host.isUp('agent') && !host.entry.leaving;
+    return (isAgent && ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.nodeVersion) ?? 0) > ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(findOldestServerVersion(facts)) ?? Infinity));
+}
+function findAgentsAhead(facts) {
+    const oldest = findOldestServerVersion(facts);
+    const agents = facts.hosts.filter((host) => isAhead(facts, host));
+    return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
+        const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
+        const behind = facts.hosts.filter((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.nodeVersion) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(version));
+        if (behind.every((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.declaredVersion) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(version)))
+            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, describeFix(facts, behind)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
+        const undeclared = group.filter((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(oldest));
+        const [first] = undeclared;
+        const edit = first ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(undeclared)}, and ` : '';
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `To downgrade, ${edit}${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngradeOf */ .zF)(group)}`), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
+    });
+}
 function describeFix(facts, hosts) {
-    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeFaults */ .VH)(facts, host));
+    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeFaults */ .VH)(facts, host));
     const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
     if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsHaltedRelease */ .CJ)(facts, hosts))
-        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     if (isDowngrade)
-        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/trouble/upgrade-problems.md#go-back')}.`;
+        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     const tooOld = hosts.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(host.nodeVersion, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
@@ -4733,7 +4761,7 @@ function describeFix(facts, hosts) {
         return faults[0].message;
     const issue = hosts
         .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeIssues */ ._L)(facts, host))
+        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeIssues */ ._L)(facts, host))
         .find(({ isInferred }) => !isInferred);
     if (issue !== undefined)
         return `${issue.cause} ${issue.fix}`;
@@ -4742,11 +4770,11 @@ function describeFix(facts, hosts) {
         return `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .explainManualRestart */ .Hb)(manual)} ${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseManualRestart */ .Uo)('upgrade')}`;
     if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
         const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
-        return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
+        return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
     }
     if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts))
-        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
-    return `Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
+        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
+    return `Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
 
 
@@ -7379,6 +7407,7 @@ function findClusterBlockers(facts, concern) {
 /* harmony export */   Bx: () => (/* binding */ isWorse),
 /* harmony export */   NB: () => (/* binding */ withSituation),
 /* harmony export */   Nt: () => (/* binding */ isUnapplied),
+/* harmony export */   P4: () => (/* binding */ failsDriftCheck),
 /* harmony export */   jq: () => (/* binding */ buildDriftNotes),
 /* harmony export */   kU: () => (/* binding */ rateDrift)
 /* harmony export */ });
@@ -7388,14 +7417,16 @@ function findClusterBlockers(facts, concern) {
 /* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58523);
 /* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14717);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8345);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35498);
-/* harmony import */ var _cluster_no_login_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(36941);
-/* harmony import */ var _cluster_versions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53411);
-/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(40299);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38668);
-/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(28469);
-/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90553);
-/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(53017);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(84957);
+/* harmony import */ var _cluster_no_login_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(36941);
+/* harmony import */ var _cluster_versions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53411);
+/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(40299);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38668);
+/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(28469);
+/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90553);
+/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(53017);
+
 
 
 
@@ -7434,12 +7465,12 @@ const ROLLOUT_NOTES = ['restart-pending', 'guards-not-in-force'];
 function deferToSituation(notice, situation) {
     if (situation.kind !== 'stale-commit') {
         const isExplained = notice.hosts.some((name) => situation.hosts.includes(name)) || ROLLOUT_NOTES.includes(notice.code);
-        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_12__/* .asSymptom */ .uQ)(notice, situation) : notice;
+        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .asSymptom */ .uQ)(notice, situation) : notice;
     }
     if (notice.code === 'base-unreadable')
-        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_12__/* .asSymptom */ .uQ)(notice, situation);
+        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .asSymptom */ .uQ)(notice, situation);
     const advice = (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(notice);
-    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_12__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_12__/* .causeOnly */ .o0)(advice, situation)) } : notice;
+    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .causeOnly */ .o0)(advice, situation)) } : notice;
 }
 function rateDrift(facts, findings) {
     const { steps, refusals, notes, situation } = findings;
@@ -7449,7 +7480,7 @@ function rateDrift(facts, findings) {
         return rating('unknown');
     if (cluster.isEnabled !== true)
         return rating(differs ? 'error' : 'none');
-    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_10__/* .summarizeFailedVoters */ .G)(facts);
+    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_11__/* .summarizeFailedVoters */ .G)(facts);
     const isCheckRefused = refusals.some((refusal) => refusal.situation !== undefined);
     if (isCheckRefused && !failedVoters?.down)
         return rating('unknown');
@@ -7461,6 +7492,9 @@ function rateDrift(facts, findings) {
         return rating('error', situation ? null : 'A committed change has not been applied.');
     if (differs)
         return rating('error');
+    const fault = notes.find(failsDriftCheck);
+    if (fault !== undefined)
+        return rating('error', (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .firstSentence */ .qi)(fault.message));
     if (situation?.kind === 'interrupted')
         return rating('pending');
     const { appliedCommit } = facts.state.intent;
@@ -7480,13 +7514,13 @@ function rateFailedVoters({ hasQuorum, down, text, names }) {
     return rating(down > 0 ? 'degraded' : 'error', text, names);
 }
 function describePendingWork(facts, notes) {
-    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_8__/* .describeTakenOut */ .XJ)(facts, host)}.`);
+    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_9__/* .describeTakenOut */ .XJ)(facts, host)}.`);
     const relevant = notes.filter(({ code }) => !(code === 'guards-not-in-force' && facts.state.intent.skipGuards));
     for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
         if (work === undefined)
             continue;
         const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
-        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)(names)}.`);
+        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .formatList */ .ki)(names)}.`);
     }
     return sentences;
 }
@@ -7500,7 +7534,7 @@ const PENDING = {
 };
 function rateWithoutApi(facts, { steps, refusals }) {
     const { expected, datastore } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts);
-    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
+    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
     const has = (wanted) => refusals.some(({ code }) => code === wanted);
     if (has('unfinished-migration'))
         return rating('outage', 'The migration to etcd did not finish.', servers);
@@ -7508,31 +7542,37 @@ function rateWithoutApi(facts, { steps, refusals }) {
         const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
         return rating('outage', `The Kubernetes API is down${cause}.`, servers);
     }
-    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_11__/* .listsNoServer */ .Gz)(facts))
+    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_12__/* .listsNoServer */ .Gz)(facts))
         return rating('unknown', 'fleet-role could not check for drift: no host in the inventory runs a server.');
-    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_6__/* .listHostsWithoutLogin */ .F)(facts));
+    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_7__/* .listHostsWithoutLogin */ .F)(facts));
     if (withoutLogin.length > 0)
-        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)(withoutLogin)}.`);
+        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .formatList */ .ki)(withoutLogin)}.`);
     const unobserved = expected.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isObserved */ .XJ)(host));
     if (unobserved.length === 0)
         return rating(has('kubectl-failed') ? 'unknown' : 'error');
-    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(unobserved)}.`);
+    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .listOf */ .c3)(unobserved)}.`);
 }
 function isUnapplied({ code }) {
     return code === 'not-applied';
+}
+function failsDriftCheck(note) {
+    return isUnapplied(note) || note.code === 'bad-release' || note.code === 'version-skew';
 }
 function buildDriftNotes(latest, commit, changed) {
     const { valid, problems } = latest.state.desired.cluster;
     const inventory = `The inventory at ${commit.slice(0, 12)}`;
     if (!valid) {
-        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
-        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
+        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
+        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
     }
-    const versionNotes = (0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_7__/* .findVersionDifferences */ .U)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .findingToNotice */ .jO)('version-differs', each));
+    const versionNotes = [
+        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_8__/* .findAgentsAhead */ .$)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('version-skew', each)),
+        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_8__/* .findVersionDifferences */ .U)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('version-differs', each)),
+    ];
     if (changed.length === 0)
         return versionNotes;
-    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
-    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed }), ...versionNotes];
+    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed }), ...versionNotes];
 }
 
 
@@ -13772,9 +13812,11 @@ function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }
     if (fromMinor === null || toMinor === null)
         return [];
     if (toMinor < fromMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(to, from)) {
-        const way = mayGoBackInPlace(from, to, hasEtcd) ? '.' : `, or ${adviseRestore(hasEtcd ? 'etcd' : 'sqlite')}`;
-        const message = `${from} to ${to} is a downgrade, and the older release may not read the datastore. Keep ${from}${way}`;
-        return [{ kind: 'downgrade', message }];
+        const cause = `${from} to ${to} is a downgrade`;
+        if (mayGoBackInPlace(from, to, hasEtcd))
+            return [{ kind: 'downgrade', message: `${cause}.` }];
+        const message = `${cause}, and the older release may not read the datastore. Keep ${from}, or ${adviseRestore(hasEtcd ? 'etcd' : 'sqlite')}`;
+        return [{ kind: 'downgrade', message, needsRestore: true }];
     }
     const faults = [];
     if (toMinor > fromMinor + 1) {
@@ -16139,6 +16181,8 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'not-applied',
     'rollback',
     'version-differs',
+    'version-skew',
+    'bad-release',
 ]));
 const STATUS_CODES = (/* unused pure expression or super */ null && ([
     'api-unavailable',
@@ -16300,7 +16344,7 @@ function confirmationKey(step) {
     return JSON.stringify(SHOWN_FIELDS.map((field) => fields[field] ?? null));
 }
 function restartSeconds({ backsUp }) {
-    return backsUp ? 300 : 180;
+    return backsUp ? 900 : 180;
 }
 function matchesAny(step, selectors) {
     return selectors.some((each) => (typeof each === 'string' ? each === step.action : each(step)));
@@ -19987,6 +20031,9 @@ function planContinuation(facts, request, record) {
     const unfinished = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record);
     const queue = unfinished.filter((each) => !(0,select_hosts/* isLeftForLater */.z4)(facts, each));
     const [host] = queue;
+    const recheck = unfinished[0] === host ? null : planRecheck(facts, request, record);
+    if (recheck !== null)
+        return recheck;
     if (host === undefined)
         return planEnd(facts, request, record, unfinished);
     const waiting = awaitDeadline(facts, record);
@@ -20008,6 +20055,12 @@ function planContinuation(facts, request, record) {
     if (mayNeedSnapshot && ((0,way_back/* canGoBackFromNow */.uu)(facts) || (0,way_back/* recordedWayBack */.N9)(facts).backup === null))
         return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, record));
     return (0,node_restart/* beginRestart */.D5)(facts, (0,build_restart/* buildRestart */.cI)(host, request));
+}
+function planRecheck(facts, request, { finished }) {
+    const last = facts.host(finished.at(-1) ?? '');
+    if (!last?.wasStarted || !last.isInService || last.did('await-workloads', 'record-maintenance'))
+        return null;
+    return (0,host_plan/* batch */.vA)(last.name, (0,build_restart/* describeReason */.Gk)(last, request), ...(0,node_restart/* finishRestart */.BM)(facts, last));
 }
 function planExtension(facts, request, record) {
     if (record.target === null || facts.state.observed.done.length > 0)
@@ -21376,7 +21429,7 @@ function preflightRefusals(preflight) {
 function refuse(preflight, result) {
     const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
     const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
-    const isIgnorable = check/* IGNORABLE_CHECKS */.OO.includes(code);
+    const isIgnorable = check/* IGNORABLE_CHECKS */.OO.includes(code) && !result.isMandatory;
     const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${(0,option_names/* formatIgnoreOption */.bz)(code)}.` : '';
     const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
     return {
@@ -23548,6 +23601,63 @@ function checkUnattended(facts) {
 
 /***/ }),
 
+/***/ 40488:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   q: () => (/* binding */ badReleaseNotes),
+/* harmony export */   v: () => (/* binding */ listSuspectHosts)
+/* harmony export */ });
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_pods_finished_nodes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44134);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38110);
+
+
+
+
+
+
+
+
+function listSuspectHosts(facts) {
+    return facts.hosts.filter((host) => host.isInService && !host.isCordonedByUs && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, host.nodeVersion));
+}
+function badReleaseNotes(facts, workloads) {
+    const groups = Map.groupBy(listSuspectHosts(facts), (host) => `${host.nodeVersion} ${host.hasServer}`);
+    for (const hosts of groups.values()) {
+        const [host, broken] = [hosts[0], workloads === null ? [] : listBrokenDaemonSets(hosts, workloads)];
+        if (host === undefined || broken.length === 0)
+            continue;
+        const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
+        const upgrade = { kind: 'maintenance', mode: 'upgrade', ...(record?.host && { host: record.host }) };
+        const wayBack = hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)
+            ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO, '').text
+            : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .describeWayBack */ .In)(facts, record, upgrade, host);
+        const cause = `k3s ${host.nodeVersion} has probably broken ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)(broken)}, which has no ready pod on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(hosts)}.`;
+        return [{ code: 'bad-release', message: `${cause} To go back, ${wayBack}`, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(hosts), remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .MANUAL */ .vE }];
+    }
+    return [];
+}
+function listBrokenDaemonSets(hosts, { pods, nodes }) {
+    const names = new Set(hosts.map(({ host }) => host.nodeName));
+    const awaited = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(nodes, []).flatMap((node) => node.awaited?.map(_core_state_pods_finished_nodes_js__WEBPACK_IMPORTED_MODULE_1__/* .workloadOf */ .Rc) ?? []);
+    const daemons = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(pods, []).filter((pod) => pod.controller?.kind === 'DaemonSet' && (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isActivePod */ .OV)(pod));
+    const sets = Map.groupBy(daemons, ({ namespace, controller }) => `DaemonSet ${namespace}/${controller?.name}`);
+    return [...sets].flatMap(([key, all]) => {
+        const own = all.filter(({ node }) => names.has(node));
+        const hasWorked = awaited.length > 0 ? awaited.includes(key) : all.some(({ ready }) => ready);
+        return hasWorked && own.length > 0 && !own.some(({ ready }) => ready) ? key : [];
+    });
+}
+
+
+/***/ }),
+
 /***/ 46105:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -23586,7 +23696,8 @@ function buildRestart(host, request) {
 }
 function planSnapshot(facts, request, queue) {
     const { upgrades } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode];
-    const first = queue.find((host) => host.isMember && !(upgrades && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsVersion */ .hu)(host)));
+    const opensDatastore = (host) => host.isMember || host.runningRole === 'server';
+    const first = queue.find((host) => opensDatastore(host) && !(upgrades && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsVersion */ .hu)(host)));
     if (first === undefined || facts.hosts.some((host) => host.did('snapshot')))
         return [];
     const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
@@ -23633,10 +23744,12 @@ function checkAgentAheadOfServers(facts, host) {
 }
 function checkPathOfFailedNode(facts, host) {
     const ahead = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsOlderVersion */ .BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
-    if (ahead.length > 0 || (0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(facts.state.intent, 'upgrade-path'))
+    if (ahead.length > 0)
         return ahead;
     const [fault] = [...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findUpgradeFaults */ .VH)(facts, host), ...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findPeerFaults */ .F9)(facts, host)];
-    if (fault === undefined)
+    if (fault?.needsRestore)
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('preflight', host, `On ${host.name}, ${fault.message}`);
+    if (fault === undefined || (0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(facts.state.intent, 'upgrade-path'))
         return [];
     const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('upgrade-path')}.`;
     return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('preflight', host, message);
@@ -23652,12 +23765,12 @@ function checkPathOfFailedNode(facts, host) {
 /* harmony export */   E: () => (/* binding */ withFailedUpgrade),
 /* harmony export */   f: () => (/* binding */ adviseOnOnlyServer)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
 /* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35461);
 /* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38110);
@@ -23693,22 +23806,25 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
         ? adviseOnOnlyServer(host, previous, restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
     const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
-    const choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
+    const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
+    let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
+    if (kind === 'downgrade')
+        choices = [`To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`];
     const notes = isApiUp
         ? []
         : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE }];
-    const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices };
+    const failedUpgrade = { kind, host: host.name, release: upgrade.release, restored, choices };
     return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
     if (record?.active?.host === host.name)
         return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeWayBack */ .In)(facts, record, command);
     if (own === undefined)
         return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
-    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .recordedWayBack */ .N9)(facts).release]) : own;
     const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
-    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
+    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
     if (!host.hasServer && hasNewerServer) {
         const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(each, previous));
         return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
@@ -23716,7 +23832,7 @@ function adviseGivingUp(facts, host, { release, before: { version: own } }, comm
     if (hasNewerServer)
         return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
     const halted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
-    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, each));
+    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(previous, each));
     return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgain */ .bs)(host, previous)}${then}`;
 }
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
@@ -23789,14 +23905,18 @@ function declareAgainFor(hosts, version) {
     const variable = first.host.k3sVersion?.variable ?? (0,_core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(first.host).versionVariable;
     return `${declareAgain(first, version)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
-function describeWayBack(facts, record, upgrade) {
-    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .listUnfinishedHosts */ .zK)(facts, record);
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
-    const previous = failed && findPreviousVersion(facts, record, failed);
-    if (!failed || !previous || record.usesCommand)
+function describeWayBack(facts, record, upgrade, broken) {
+    const unfinished = record === null ? [] : (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const failed = broken ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
+    const previous = failed && findPreviousVersion(facts, record ?? { active: null, target: failed.nodeVersion }, failed);
+    if (!failed || !previous || record?.usesCommand)
         return `see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
-    const affected = [...new Set([failed, ...unfinished])];
-    const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
+    let affected = [failed, ...unfinished];
+    if (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined) {
+        const keepsServers = findServerNeedingRestore(facts, () => previous) !== undefined;
+        affected = [...affected, ...facts.hosts.filter((host) => !(host.hasServer && keepsServers))];
+    }
+    const [first, ...others] = [...new Set(affected)].filter(({ entry }) => !entry.leaving);
     const isLimitedToAgents = !affected.some((host) => host.hasServer) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(failed) !== '';
     if (first && isLimitedToAgents)
         return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
@@ -24367,7 +24487,8 @@ function describeUnfinished(facts, record, request) {
     const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(host, target ?? '');
     const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
-    const work = target === null ? 'A restart' : `An upgrade to ${target}`;
+    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(host.declaredVersion, target));
+    const work = target === null ? 'A restart' : `${isDowngrade ? 'A downgrade' : 'An upgrade'} to ${target}`;
     const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
     const activeHost = facts.host(active?.host ?? '');
@@ -24753,6 +24874,9 @@ function buildDrain({ members, hosts }, { host, action }) {
     if (action.action === 'run-command')
         return { ...host.drainAction, ifLeft: 'restarts' };
     let drain = host.drainForRestart;
+    const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion);
+    if (isDowngrade)
+        drain = { ...drain, keepsUnready: true };
     if (drain.ifLeft === 'restarts')
         return drain;
     if (members.nodes?.size === 1)
@@ -24762,7 +24886,7 @@ function buildDrain({ members, hosts }, { host, action }) {
     else if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(action.version) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(host.nodeVersion))
         drain = { ...drain, keepsBlocked: true, keepsTied: true };
     const isOnlyServer = hosts.every((each) => each.isUp('server') === (each === host));
-    return isOnlyServer ? { ...drain, keepsDns: true } : drain;
+    return isOnlyServer || isDowngrade ? { ...drain, keepsDns: true } : drain;
 }
 function recordNode(host) {
     return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
@@ -26430,7 +26554,7 @@ function decideEffect(scope, result) {
     const { level } = _check_js__WEBPACK_IMPORTED_MODULE_0__/* .CHECKS */ .ui[code];
     if (level === 'advisory' || status === 'pass' || status === 'warning')
         return 'none';
-    if (level === 'mandatory')
+    if (level === 'mandatory' || result.isMandatory)
         return 'blocks';
     if (scope.facts.state.intent.ignorePreflight?.includes(code))
         return 'ignored';
@@ -26461,15 +26585,17 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   zV: () => (/* binding */ checkClockSkew)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21405);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
-/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81695);
-/* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93547);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81695);
+/* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93547);
 /* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6122);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
-/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38500);
-/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62040);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(7063);
+/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38500);
+/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62040);
+
 
 
 
@@ -26488,10 +26614,10 @@ function formatBytes(bytes) {
     return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
 }
 function notMeasured(code, host, what, why) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)(code);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)(code);
     const lead = `The ${what} of ${host.name} could not be read`;
     const fix = `Check the ${what} on the host.`;
-    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_4__/* .canProbe */ .rt)(host))
+    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_5__/* .canProbe */ .rt)(host))
         return result('unknown', [host.name], `${lead}: ${why}.`, fix);
     return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
 }
@@ -26506,8 +26632,8 @@ function checkDiskSpace(scope, probes) {
         .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
 }
 function checkHostDisk(scope, probes, host, datastoreBytes) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('disk-space');
-    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('disk-space');
+    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
     if (disk.kind === 'unknown')
         return notMeasured('disk-space', host, 'free disk space', disk.why);
     const { path, freeBytes } = disk.value;
@@ -26546,19 +26672,19 @@ function checkVersionSkew(scope, probes, hosts) {
         .filter((host) => !scope.isStoppedForChange(host))
         .map((host) => {
         const { name } = host;
-        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, name, ({ version }) => version);
+        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, name, ({ version }) => version);
         if (installed.kind === 'unknown')
             return notMeasured('version-skew', host, 'k3s version', installed.why);
-        const fix = `Install the same k3s version on ${name} and the servers.`;
+        const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseOnOtherRelease */ .x)(scope.facts, host, installed.value);
         return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
 }
 function compareWithServers(scope, probes, installation) {
     const { name, label, installed, maxLag, fix } = installation;
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('version-skew');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('version-skew');
     const versionOf = (server) => {
-        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, server.name, ({ version }) => version);
-        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(probed, null);
+        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, server.name, ({ version }) => version);
+        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(probed, null);
     };
     const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
     if (versions.length === 0 || !versions.every((version) => version !== null))
@@ -26566,15 +26692,17 @@ function compareWithServers(scope, probes, installation) {
     const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
     if (versions.every((version) => version === installed))
         return result('pass', [name], evidence);
-    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
+    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
     const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
     const joinsEtcd = scope.joining.some((host) => host.name === name);
     const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .haveDifferentEtcdMinors */ .Yn)(version, installed));
+    if (isAllowed && !mixesEtcd && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .hasUnfinishedUpgrade */ .k2)(scope.facts))
+        return result('pass', [name], evidence);
     if (isAllowed && !mixesEtcd)
         return result('warning', [name], evidence, fix);
     const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
-    const failure = { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
+    const failure = { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
     return joinsEtcd ? { ...failure, bindsRepair: true } : failure;
 }
 const SKEW_SECONDS = { warning: 1, failure: 60 };
@@ -26584,13 +26712,13 @@ function checkClockSkew(scope, probes) {
         .map((host) => checkHostClock(scope, probes, host));
 }
 function checkHostClock(scope, probes, host) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('clock-skew');
-    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('clock-skew');
+    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
     if (own.kind === 'unknown')
         return notMeasured('clock-skew', host, 'clock', own.why);
     let worst = { seconds: 0, peer: '' };
     for (const peer of listReferenceServers(scope)) {
-        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
+        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
         if (other.kind === 'unknown')
             return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
         const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
@@ -26608,8 +26736,8 @@ function checkHostClock(scope, probes, host) {
     return result(status, [host.name], evidence, 'Synchronize both with NTP, for example with "timedatectl set-ntp true".');
 }
 function checkConfiguration(scope, configs) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('configuration');
-    const common = (0,_core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .findCommonCommands */ .f)(scope.facts.hosts);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('configuration');
+    const common = (0,_core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_10__/* .findCommonCommands */ .f)(scope.facts.hosts);
     return [...configs].flatMap(([name, problems]) => {
         if (problems.kind === 'unknown') {
             const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
@@ -26919,6 +27047,7 @@ var lists = __webpack_require__(35498);
 
 
 
+
 function checkCommand({ changing }, { ansibleRun, mode }) {
     if (ansibleRun === null)
         return [];
@@ -26946,16 +27075,18 @@ function checkKeepsVersion(command, hosts) {
     const installs = (host) => (0,tools_token/* writesToken */.Uq)(command, host) ||
         command.playbooks.some((name) => name === (0,tools/* toolOf */.wS)(host).limitedPlaybook) ||
         command.roles.some((role) => /\bgithub_runner_cluster$/.test(role));
-    const names = hosts
+    const changed = hosts
         .filter(({ host, runsUnderSystemd }) => runsUnderSystemd && installs(host))
-        .filter((host) => (0,k3s_version/* isOlderThan */.UM)(host.nodeVersion, host.declaredVersion))
-        .map(({ name }) => name);
+        .filter((host) => (0,progress/* runsOlderVersion */.BE)(host) || (0,upgrade_faults/* explainNeedOfRestore */.bD)(host, host.declaredVersion) !== null);
+    const names = (0,lists/* namesOf */.eZ)(changed);
     if (names.length === 0)
         return [];
-    const evidence = `The inventory declares a newer k3s for ${(0,workloads/* listObjects */.L)(names)}, ` +
+    const [restore] = changed.flatMap((host) => (0,upgrade_faults/* explainNeedOfRestore */.bD)(host, host.declaredVersion) ?? []);
+    const evidence = `The inventory declares ${restore ? 'an older' : 'a newer'} k3s for ${(0,workloads/* listObjects */.L)(names)}, ` +
         'which the playbook would install without the checks of an upgrade.';
     const status = command.selectsTasks ? 'warning' : 'failure';
-    return [(0,check/* createResultBuilder */.Vt)('version-skew')(status, names, evidence, `Run ${(0,option_names/* commandFor */.Fw)('upgrade')} first.`)];
+    const fix = restore ?? `Run ${(0,option_names/* commandFor */.Fw)('upgrade')} first.`;
+    return [{ ...(0,check/* createResultBuilder */.Vt)('version-skew')(status, names, evidence, fix), isMandatory: restore !== undefined }];
 }
 function checkMissingToken(command, hosts) {
     const result = (0,check/* createResultBuilder */.Vt)('token');
@@ -27024,8 +27155,11 @@ function checkPath({ facts }, upgraded) {
     const faults = [...(0,upgrade_faults/* findUpgradeFaults */.VH)(facts, upgraded), ...(0,upgrade_faults/* findPeerFaults */.F9)(facts, upgraded)];
     if (faults.length === 0)
         return [result('pass', [name], `${from} to ${to} is a supported step.`)];
-    const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
-    return faults.map(({ message }) => result('failure', [name], message, fix));
+    const edit = `${host.k3sVersion?.variable} in the inventory.`;
+    return faults.map(({ kind, message, needsRestore = false }) => {
+        const fix = kind === 'downgrade' ? `Unless you mean to go back, correct ${edit}` : `Change ${edit}`;
+        return { ...result('failure', [name], message, fix), isMandatory: needsRestore };
+    });
 }
 function checkApiOutage({ facts, changing }, event) {
     const result = (0,check/* createResultBuilder */.Vt)('api-outage');
@@ -27348,14 +27482,17 @@ function checkCgroups(scope, probes) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   o: () => (/* binding */ adviseOnSkew)
+/* harmony export */   o: () => (/* binding */ adviseOnSkew),
+/* harmony export */   x: () => (/* binding */ adviseOnOtherRelease)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
+
 
 
 
@@ -27365,31 +27502,40 @@ function checkCgroups(scope, probes) {
 function adviseOnSkew(facts, name, installed) {
     const host = facts.host(name);
     const running = host?.node?.version;
-    if (!running || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(running, installed))
+    if (!running || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .versionsDiffer */ .Oi)(running, installed))
         return null;
-    const servers = [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values()];
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(servers);
-    const isBehind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(running, oldest) && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
+    const servers = [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__/* .serverVersions */ .H)(facts).values()];
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)(servers);
+    const isBehind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(running, oldest) && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
     if (host.runningRole === 'agent' && isBehind)
         return adviseCatchingUp(facts, host, oldest);
-    if (host.needsRejoin || new Set(servers.map(_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)).size < 2)
+    if (host.needsRejoin || new Set(servers.map(_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)).size < 2)
         return null;
     const upgrade = { kind: 'maintenance', mode: 'upgrade' };
     const reverts = facts.hosts
         .filter((each) => each.changesMembership)
         .map((each) => ({ kind: 'declare', host: each.name, role: each.isMember ? 'server' : 'agent' }));
-    const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
-    return { fix, actions: [...reverts, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade] };
+    const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
+    return { fix, actions: [...reverts, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ, upgrade] };
+}
+function adviseOnOtherRelease(facts, { name, host, nodeVersion }, installed) {
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__/* .serverVersions */ .H)(facts).values());
+    if ((0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, oldest, true))
+        return `After this change, declare the newer release for every node, and run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
+    if (nodeVersion !== installed)
+        return `Install k3s ${oldest} on ${name}, and run this again.`;
+    const downgrade = { kind: 'maintenance', mode: 'upgrade', host: name, ignorePreflight: ['upgrade-path'] };
+    return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, oldest)} for ${name}, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(downgrade)}, and then run this again.`;
 }
 function adviseCatchingUp(facts, agent, version) {
     const { name, host } = agent;
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
-    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(agent);
-    const run = `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
-    const warning = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, version)
+    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(agent);
+    const run = `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
+    const warning = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, version)
         ? `The upgrade to ${version} has failed or was abandoned, so first fix any fault that it had on ${name}. `
         : '';
-    if (declared !== '' && (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(declared, version) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
+    if (declared !== '' && (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(declared, version) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
         return { fix: `${warning}To let ${name} catch up, ${run}`, actions: [upgrade] };
     return { fix: `${warning}Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
 }
@@ -27832,10 +27978,11 @@ function describeRestartedHosts({ request, outcome }) {
         sentences.push(`k3s did not restart on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(unchanged)}.`);
     return sentences.length === 0 ? [] : [sentences.join(' ')];
 }
-function describeRefused(report, { request }, plan) {
+const nameRun = (goal) => ((0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_2__/* .isDowngrade */ .qk)(goal) ? 'downgrade' : goal.request.mode);
+function describeRefused(report, goal, plan) {
     const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .countDoneSteps */ .dV)(plan.steps);
     if (done > 0)
-        return `The ${request.mode} stopped after ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(done, 'step')}.`;
+        return `The ${nameRun(goal)} stopped after ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(done, 'step')}.`;
     return `No node was changed. ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_3__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
 }
 function describeNothingToDo({ request }, { cluster, notes }) {
@@ -27850,7 +27997,7 @@ function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
     if (goal.hosts.length === 0)
         return { body: [purpose, ...firstFinding], closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_7__/* .NOTHING_CHANGED */ .D] };
     const minutes = (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTypicalDuration */ .Eo)(plan.steps);
-    const duration = `The ${goal.request.mode} takes about ${minutes}, plus any wait for running jobs.`;
+    const duration = `The ${nameRun(goal)} takes about ${minutes}, plus any wait for running jobs.`;
     return {
         body: [purpose, (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .describeDisruption */ .TT)(plan), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_1__/* .describeAvailability */ .ZL)(plan), ...firstFinding, ...preflight],
         closing: [`${_summary_parts_js__WEBPACK_IMPORTED_MODULE_7__/* .NOTHING_CHANGED */ .D} ${duration} This command is experimental.`],
@@ -29782,9 +29929,12 @@ var step_properties = __webpack_require__(55538);
 var members = __webpack_require__(57735);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
+// EXTERNAL MODULE: ./lib/core/report/summary/purpose.js
+var summary_purpose = __webpack_require__(5423);
 // EXTERNAL MODULE: ./lib/core/report/summary/steps-despite-refusals.js
 var steps_despite_refusals = __webpack_require__(30893);
 ;// CONCATENATED MODULE: ./lib/core/report/summary/failed-run.js
+
 
 
 
@@ -29812,8 +29962,8 @@ function describeWhatFailed(report, plan, host) {
     if (report.failures[0]?.isUnconfirmed)
         return `The ${mode} has stopped.`;
     if (plan.failedUpgrade !== undefined) {
-        const { release, host: failed, restored } = plan.failedUpgrade;
-        return `The upgrade to ${release} failed on ${failed}${restored === null ? '' : `, which is back on ${restored}`}.`;
+        const { release, host: failed, restored, kind } = plan.failedUpgrade;
+        return `The ${kind} to ${release} failed on ${failed}${restored === null ? '' : `, which is back on ${restored}`}.`;
     }
     const steps = plan.steps.filter((each) => host === undefined || each.host === host);
     const next = steps.find(({ state }) => state !== 'done');
@@ -29839,7 +29989,7 @@ function nameOperation(plan, step, host = '') {
         return undefined;
     const name = OPERATIONS[goal.kind];
     if (goal.kind === 'upgrade' && goal.versions.length > 0)
-        return `${name} to ${(0,lists/* formatList */.ki)(goal.versions)}`;
+        return `${(0,summary_purpose/* isDowngrade */.qk)(goal) ? 'downgrade' : name} to ${(0,lists/* formatList */.ki)(goal.versions)}`;
     return (0,outline_goals/* changesRoles */.pZ)(goal) && !goal.hosts.includes(host) ? `${name} of ${(0,lists/* formatList */.ki)(goal.hosts)}` : name;
 }
 function describeHealth(health) {
@@ -30207,7 +30357,7 @@ function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis
         const others = settings?.upgradesOnApply && !isObserved && !basis
             ? ' It drains and upgrades any node that runs an older release.'
             : '';
-        return `The declared k3s version goes back (${versions}), but an apply downgrades no working node.${others}`;
+        return `The declared k3s version ${isObserved || basis ? 'is older than the one that runs' : 'goes back'} (${versions}), but an apply downgrades no working node.${others}`;
     }
     if (!isEnabled || changes.some(({ from }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(from ?? '', _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
@@ -30333,6 +30483,7 @@ function joinSummary({ previewNotice, despiteRefusals = [], body, closing = [] }
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Sn: () => (/* binding */ describePurpose),
 /* harmony export */   n5: () => (/* binding */ describeUnfinishedAdoption),
+/* harmony export */   qk: () => (/* binding */ isDowngrade),
 /* harmony export */   u_: () => (/* binding */ listReplacedVersions)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(72168);
@@ -30433,10 +30584,14 @@ function describeMaintenance(goal, cluster) {
         return `Run your command for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}${order}.`;
     let action = `Restart k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}`;
     if (kind === 'upgrade')
-        action = `Upgrade ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} to k3s ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`;
+        action = `${isDowngrade(goal) ? 'Downgrade' : 'Upgrade'} ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} to k3s ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`;
     if (kind === 'upgrade' && listReplacedVersions(goal).length === 0 && goal.previousVersions.length > 0)
         action = `Restart ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} with k3s ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`;
     return `${action}${request.usesCommand ? ' with your command' : ''}${order}.`;
+}
+function isDowngrade(goal) {
+    const replaced = listReplacedVersions(goal);
+    return replaced.length > 0 && replaced.every((each) => goal.versions.every((version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(version, each)));
 }
 function listReplacedVersions({ previousVersions, versions }) {
     return previousVersions.filter((each) => versions.some((version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(each, version)));
@@ -31106,7 +31261,7 @@ function computeClusterResult(report, plan) {
     if (refusals.length > 0)
         return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
     if (steps.length === 0)
-        return notes.some(_core_diagnosis_views_drift_js__WEBPACK_IMPORTED_MODULE_0__/* .isUnapplied */ .Nt) ? 'drifted' : 'unchanged';
+        return notes.some(_core_diagnosis_views_drift_js__WEBPACK_IMPORTED_MODULE_0__/* .failsDriftCheck */ .P4) ? 'drifted' : 'unchanged';
     if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[mode].report === 'drift')
         return 'drifted';
     if (!executesSteps(report))
@@ -34517,6 +34672,7 @@ function recoveryFilesOf(host) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   D9: () => (/* binding */ isNotRunning),
 /* harmony export */   L5: () => (/* binding */ unknown),
+/* harmony export */   Qe: () => (/* binding */ outage),
 /* harmony export */   dd: () => (/* binding */ valueOr),
 /* harmony export */   eO: () => (/* binding */ known),
 /* harmony export */   pQ: () => (/* binding */ notRunning)
@@ -34533,8 +34689,11 @@ function valueOr(fact, fallback) {
 function notRunning(why) {
     return { ...unknown(why), cause: 'not-running' };
 }
-function isNotRunning(fact) {
-    return 'cause' in fact && fact.cause === 'not-running';
+function isNotRunning({ cause }) {
+    return cause === 'not-running';
+}
+function outage(why) {
+    return { ...unknown(why), cause: 'outage' };
 }
 
 
@@ -34680,6 +34839,134 @@ function describeBudgets(pod, budgets) {
 
 /***/ }),
 
+/***/ 70459:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   G: () => (/* binding */ groupPodsByWorkload),
+/* harmony export */   Po: () => (/* binding */ describeShortfall),
+/* harmony export */   bL: () => (/* binding */ computeBaseline),
+/* harmony export */   vo: () => (/* binding */ countReady),
+/* harmony export */   yP: () => (/* binding */ findShortfalls),
+/* harmony export */   zy: () => (/* binding */ isSystemDeployment)
+/* harmony export */ });
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71623);
+
+
+const ELSEWHERE = ' on other nodes';
+const NO_WORKLOAD = '';
+const CRASH_LOOP_SECONDS = 600;
+const KEY = new RegExp(`^([A-Za-z][-.\\w]*) ([^/]+)/(\\S+)(${ELSEWHERE})?$`);
+function parseWorkload(key) {
+    const [, kind, namespace = '', name = ''] = KEY.exec(key) ?? [];
+    return kind === undefined ? null : { kind, namespace, name };
+}
+function isSystemDeployment(key) {
+    return key.startsWith(`Deployment ${_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .SYSTEM_NAMESPACE */ .eG}/`);
+}
+function workloadKey(namespace, { apiVersion = '', kind, name }) {
+    const [group = ''] = apiVersion.split('/');
+    return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
+}
+function groupPodsByWorkload({ pods, replicaSets, nodes }, node) {
+    const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(set)}`, set]));
+    const counted = pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) || (!pod.ready && isStranded(pod, nodes, node)));
+    return Map.groupBy(counted, (pod) => {
+        if (pod.controller === null)
+            return NO_WORKLOAD;
+        const own = workloadKey(pod.namespace, pod.controller);
+        if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isEvictable */ .ex)(pod))
+            return pod.node === node ? own : own + ELSEWHERE;
+        const set = sets.get(own);
+        if (set?.replicas === 0)
+            return NO_WORKLOAD;
+        return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
+    });
+}
+function isAsleep({ name, ready }, changing) {
+    return name !== changing && !ready;
+}
+function isStranded(pod, nodes, node) {
+    const isOnSleepingNode = nodes.some((each) => each.name === pod.node && isAsleep(each, node));
+    return isOnSleepingNode && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isFinished */ .$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
+}
+const countReady = (pods = []) => pods.filter(({ ready }) => ready).length;
+function computeBaseline(snapshot, { node, startsServer, runners, now }, earlier) {
+    const endsByItself = (pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isJobPod */ .NH)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isWorkflowPod */ .$E)(pod) || runners.includes((0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(pod));
+    const isAffected = (pod) => pod.node === node || (startsServer && pod.namespace === _workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .SYSTEM_NAMESPACE */ .eG && pod.controller?.kind !== 'Node');
+    const mustReturn = (pod) => isAffected(pod) && !endsByItself(pod);
+    const works = (pod) => pod.ready && now - pod.previousStartAt > CRASH_LOOP_SECONDS * 1000;
+    const baseline = { ...earlier };
+    for (const [key, pods] of groupPodsByWorkload(snapshot, node)) {
+        const working = pods.filter(works);
+        if (key !== NO_WORKLOAD && working.some(mustReturn))
+            baseline[key] = Math.max(working.length, earlier[key] ?? 0);
+    }
+    return baseline;
+}
+function findShortfalls(baseline, node, snapshot) {
+    const groups = groupPodsByWorkload(snapshot, node);
+    return Object.entries(baseline).flatMap(([stored, before]) => {
+        const key = migrateKey(stored, snapshot);
+        const workload = parseWorkload(key);
+        if (workload === null)
+            return [];
+        const pods = groups.get(key) ?? [];
+        const needsCheck = countReady(pods) < before || isSystemDeployment(key);
+        return needsCheck ? { ...workload, key, before, pods } : [];
+    });
+}
+function migrateKey(key, { replicaSets }) {
+    const withoutHash = (text) => text.replace(/-\w+$/, '');
+    const set = replicaSets.find((each) => key === `ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(each)}`) ??
+        replicaSets.find((each) => withoutHash(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
+    return set?.controller ? workloadKey(set.namespace, set.controller) : key;
+}
+function describeShortfall(shortfall, demand, wait) {
+    const { key, before, pods } = shortfall;
+    const excused = pods.filter((pod) => !pod.ready && isExcused(pod, wait));
+    const ready = Math.min(countReady(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
+    const needed = Math.min(before, countWantedPods(shortfall, demand, wait) - excused.length);
+    if (needed > 0 && demand?.isEditPending)
+        return `${key} (its rollout has not begun)`;
+    if (ready >= needed)
+        return null;
+    const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
+    const detail = example === undefined ? '' : `: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .describeUnready */ .On)(example)}`;
+    return `${key} (${ready} of ${needed} pods ready${detail})`;
+}
+function countWantedPods({ kind, namespace, name, before, pods }, demand, snapshot) {
+    if (demand?.isOver)
+        return 0;
+    if (demand === null || kind === 'Node')
+        return pods.length;
+    if (demand.daemons === null) {
+        return demand.replicas ?? (snapshot.staysCordoned ? pods.length : Math.max(before, pods.length));
+    }
+    const existing = snapshot.pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
+    return pods.length + Math.max(0, demand.daemons - existing.length);
+}
+function isExcused(pod, wait) {
+    const { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected, unrepaired } = wait;
+    if (isStranded(pod, nodes, node) || unrepaired?.includes(pod.node))
+        return true;
+    const isRejected = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isEvictable */ .ex)(pod) && pod.node === '' && pod.schedulingError !== '';
+    if (!isRejected)
+        return false;
+    if (skipsRejected)
+        return true;
+    const asleep = nodes.filter((each) => isAsleep(each, node));
+    const fits = (among) => new _scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .Placement */ .W(among.map(_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .asReadyAndUncordoned */ .uF), pods.filter(_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV), []).admits(pod);
+    if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each))))
+        return true;
+    const own = nodes.find(({ name }) => name === node);
+    return skipsPodsNotAdmitted && own !== undefined && (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .whyNotPlaceable */ .ZG)(pod, (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .asReadyAndUncordoned */ .uF)(own)) !== null;
+}
+
+
+/***/ }),
+
 /***/ 58889:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -34813,8 +35100,9 @@ function isRunningHelm(pod) {
     const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
     return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
 }
-function decideIfBlocked(pod, { keepsBlocked, ifLeft, overrides }) {
-    if (keepsBlocked || (ifLeft !== undefined && !pod.ready && isBackingOff(pod)))
+function decideIfBlocked(pod, rules) {
+    const { keepsBlocked, keepsUnready, ifLeft, overrides } = rules;
+    if (keepsBlocked || (ifLeft !== undefined && !pod.ready && (keepsUnready || isBackingOff(pod))))
         return 'stays';
     return overrides?.includes('disruption-budgets') ? 'deleted' : 'fails';
 }
@@ -34837,6 +35125,58 @@ function selectDue(leaving, { budgets, otherNodes }) {
     const awaitsLonghorn = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isLonghornPod */ .P9)(pod));
     const early = awaitsLonghorn ? earliest(leaving.filter(({ pod }) => otherNodes.mayAttachVolume(pod))) : [];
     return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(a.pod, budgets).length);
+}
+
+
+/***/ }),
+
+/***/ 44134:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   BH: () => (/* binding */ countReadyOnNodes),
+/* harmony export */   Rc: () => (/* binding */ workloadOf),
+/* harmony export */   Y_: () => (/* binding */ groupPodsOnNodes),
+/* harmony export */   pt: () => (/* binding */ findFailedPods),
+/* harmony export */   uO: () => (/* binding */ listTrials)
+/* harmony export */ });
+/* harmony import */ var _baseline_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70459);
+/* harmony import */ var _node_changes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39316);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
+
+
+
+const workloadOf = (key) => key.replace(/ on .*/, '');
+function groupPodsOnNodes(snapshot, nodes) {
+    const awake = new Set(snapshot.nodes.flatMap(({ name, ready }) => (ready && nodes.includes(name) ? name : [])));
+    const groups = [...(0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .groupPodsByWorkload */ .G)(snapshot, '')].flatMap(([key, pods]) => {
+        const counted = pods.filter(({ node }) => awake.has(node));
+        return [...Map.groupBy(counted, ({ node }) => `${workloadOf(key)} on ${node}`)];
+    });
+    return new Map(groups);
+}
+function countReadyOnNodes(groups, known) {
+    const workloads = new Set(Object.keys(known).map(workloadOf));
+    const counts = [...groups].map(([key, pods]) => [key, (0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .countReady */ .vo)(pods)]);
+    return Object.fromEntries(counts.filter(([key, count]) => count > 0 && workloads.has(workloadOf(key))));
+}
+function findFailedPods(snapshot, finished, seen) {
+    const asleep = snapshot.nodes.flatMap(({ name, ready }) => (ready ? [] : name));
+    const databases = snapshot.pods.filter(({ node, claims }) => claims.length > 0 && asleep.includes(node));
+    const mayWait = (pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isEvictable */ .ex)(pod) && databases.some((each) => each.namespace === pod.namespace);
+    return [...groupPodsOnNodes(snapshot, finished)].flatMap(([key, pods]) => {
+        const [before = 0, example] = [seen[key], pods.find(({ ready }) => !ready)];
+        if (example === undefined || (0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .countReady */ .vo)(pods) >= before || mayWait(example))
+            return [];
+        return { key, before, description: `${workloadOf(key)} (${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .describeUnready */ .On)(example)})` };
+    });
+}
+function listTrials(groups, seen, node, { nodes }) {
+    const servers = new Set(nodes.flatMap(({ name, labels }) => ((0,_node_changes_js__WEBPACK_IMPORTED_MODULE_1__/* .hasServerLabel */ .o6)(labels) ? name : [])));
+    const roleOf = (name) => (servers.has(name) ? 'server' : 'agent');
+    const arrived = Object.keys(countReadyOnNodes(groups, seen)).flatMap((key) => key in seen ? [] : (groups.get(key) ?? []));
+    const moved = arrived.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isEvictable */ .ex)(pod) && pod.node !== node);
+    return [roleOf(node), ...moved.map((pod) => `moved to ${roleOf(pod.node)}`)];
 }
 
 
@@ -35248,8 +35588,12 @@ function ownMaintenance(facts) {
     return record && request && (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRecordOf */ .v)(record, request) ? record : null;
 }
 function openDeadline(facts) {
-    const deadline = currentMaintenance(facts)?.active?.deadline ?? null;
-    return deadline !== null && deadline > (facts.state.observed.time ?? 0) ? deadline : null;
+    const { active, usesCommand } = currentMaintenance(facts) ?? {};
+    if (!active?.deadline || active.deadline <= (facts.state.observed.time ?? 0))
+        return null;
+    const host = facts.host(active.host);
+    const hasRestarted = host?.isOnSqlite && host.isInService && host.service('server')?.instance !== active.instance;
+    return hasRestarted && !usesCommand ? null : active.deadline;
 }
 function hasActiveGuards(host) {
     const isInstalled = host.current?.hasGuards === true || host.current?.hasEarlierGuards === true;
@@ -35525,6 +35869,7 @@ function testMarks(facts, host, hasBlocker) {
     const { deferred, unverified } = (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts);
     const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .isDown */ .Pj)(facts, host);
     const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
+    const awaitsInstallation = host.desiredRole === 'agent' && host.current !== null && !host.isProvisioned;
     return {
         named: maintenance?.host === name,
         pending: maintenance?.pending.includes(name),
@@ -35536,7 +35881,7 @@ function testMarks(facts, host, hasBlocker) {
         down: isLeftDown,
         crashing: isLeftDown && host.keepsExiting,
         unreachable: isUnreachable,
-        blocked: hasBlocker && !isUnreachable && !host.isTakenOut,
+        blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
         unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
         backup: wayBack?.backup?.startsWith(`${name}:/`),
     };
@@ -35555,6 +35900,7 @@ function listMarked(record, mark) {
 /* harmony export */   F9: () => (/* binding */ findPeerFaults),
 /* harmony export */   VH: () => (/* binding */ findUpgradeFaults),
 /* harmony export */   _L: () => (/* binding */ findUpgradeIssues),
+/* harmony export */   bD: () => (/* binding */ explainNeedOfRestore),
 /* harmony export */   zF: () => (/* binding */ adviseDowngradeOf)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2180);
@@ -35603,6 +35949,10 @@ function findPeerFaults(facts, { declaredVersion, isMember }) {
     return [...(isMember ? (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values() : [])]
         .flatMap((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(version, declaredVersion, true, pathContext(facts)))
         .filter(({ kind }) => kind !== 'downgrade');
+}
+function explainNeedOfRestore({ nodeVersion, isMember, isOnSqlite }, version) {
+    const [fault] = isMember || isOnSqlite ? (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(nodeVersion, version, isMember) : [];
+    return fault?.needsRestore ? fault.message : null;
 }
 function adviseDowngradeOf(hosts) {
     const server = hosts.find(({ isMember, isOnSqlite }) => isMember || isOnSqlite);
@@ -35700,6 +36050,7 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   Do: () => (/* binding */ isLaterPatchDeclared),
 /* harmony export */   FB: () => (/* binding */ isAmong),
 /* harmony export */   FO: () => (/* binding */ targetVersionOf),
+/* harmony export */   FX: () => (/* binding */ describeTurn),
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   Pj: () => (/* binding */ isDown),
@@ -35842,6 +36193,19 @@ function findNodeAwaitingWorkloads(facts) {
 function continuesOnApply(facts) {
     const { host, usesCommand } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts) ?? {};
     return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
+}
+function describeTurn(facts, host) {
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .ownMaintenance */ .wI)(facts);
+    if (record === null)
+        return null;
+    const listNodes = (names, test = (_) => true) => facts.hosts.flatMap((each) => (names.includes(each.name) && test(each) ? (each.host.nodeName ?? []) : []));
+    const isGivenUp = (each) => runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
+    const later = record.target === null ? [] : record.pending.filter((name) => name !== host.name);
+    return {
+        finished: listNodes(record.finished),
+        unrepaired: listNodes(later, (each) => each.isInService && !each.isTakenOut && isGivenUp(each)),
+        hasNewRelease: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion),
+    };
 }
 
 
@@ -36334,7 +36698,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 58806:
+/***/ 79574:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -37539,7 +37903,7 @@ function assessStability(history) {
     return { isCrashLooping: false };
 }
 async function survivesStart(read) {
-    const sleep = (0,wait/* realSleep */.u)();
+    const sleep = (0,wait/* realSleep */.uk)();
     let [exits, steady, seconds] = [0, 0, 0];
     const isCrashLooping = async () => {
         const history = await read();
@@ -37550,7 +37914,7 @@ async function survivesStart(read) {
     };
     const hasStarted = () => steady >= STEADY_SECONDS * (1 + exits) || seconds >= START_SECONDS * (1 + exits);
     await sleep(1000);
-    return !(await (0,wait/* waitFor */.f)(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
+    return !(await (0,wait/* waitFor */.fm)(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
 }
 
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
@@ -42106,8 +42470,8 @@ async function service_restartService(machine, role, { roleFile }, restart = { i
 }
 async function watchRestart(machine, { unit, properties }) {
     const isNew = async () => (await systemctl(machine, 'show --value -p InvocationID', unit)).trim() !== properties.get('InvocationID');
-    const hasRestarted = await (0,wait/* waitFor */.f)(isNew, {
-        sleep: (0,wait/* realSleep */.u)(),
+    const hasRestarted = await (0,wait/* waitFor */.fm)(isNew, {
+        sleep: (0,wait/* realSleep */.uk)(),
         pauseSeconds: 1,
         attempts: STOP_SECONDS,
         until: Boolean,
@@ -42379,7 +42743,7 @@ async function inspectBinary(installation, request) {
         return blocked('read-only', `the directory of ${found.path} is read-only`);
     const checksums = await request.releases.checksums(version, architecture);
     if (checksums.kind === 'unknown')
-        return blocked('release', checksums.why);
+        return blocked(checksums.cause === 'outage' ? 'outage' : 'release', checksums.why);
     if (pin !== undefined && pin.sha256 !== checksums.value.binary)
         return blocked('pin', `its published checksum for ${architecture} differs from ${variables/* K3S_SHA256 */.GD}`);
     const isStaged = field('staged') === checksums.value.binary;
@@ -42395,7 +42759,7 @@ async function inspectBinary(installation, request) {
     request.progress(`Downloading k3s ${version}.`);
     const binary = await request.releases.binary(version, architecture);
     if (binary.kind === 'unknown')
-        return blocked('download', binary.why);
+        return blocked(binary.cause === 'outage' ? 'outage' : 'download', binary.why);
     request.progress(`Copying k3s ${version} to ${installation.name}.`);
     const failure = await stage(installation, version, binary.value, checksums.value.binary);
     return failure === null ? { ...found, staleArchives } : blocked('staging', failure);
@@ -42831,10 +43195,11 @@ var pods_dns = __webpack_require__(58889);
 // EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
 var scheduling = __webpack_require__(38846);
 // EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
-var workloads = __webpack_require__(71623);
+var pods_workloads = __webpack_require__(71623);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/poll.js
 var poll = __webpack_require__(11699);
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/workloads.js
+
 
 
 
@@ -42885,6 +43250,7 @@ const POD_FIELDS = {
     phase: '.status.phase',
     ready: READY_FIELD,
     running: '.status.containerStatuses[*].state.running',
+    previous: '.status.containerStatuses[*].lastState.terminated.startedAt',
     initializing: '.status.initContainerStatuses[*].state.running',
     waiting: '.status.containerStatuses[*].state.waiting.reason',
     scheduled: '.status.conditions[?(@.type=="PodScheduled")]',
@@ -42911,6 +43277,7 @@ function podQuery(...filters) {
             hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
             restarts: cells.restartPolicy !== 'Never',
             startedAt: Date.parse(cells.started || cells.created),
+            previousStartAt: Math.max(...cells.previous.split(' ').map((each) => Date.parse(each) || 0)),
             hasRunningContainer: cells.running + cells.initializing !== '',
             waitingReason: cells.waiting.split(' ')[0] ?? '',
             schedulingError: (0,query/* json */.Pq)(cells.scheduled, {}).message ?? '',
@@ -42918,7 +43285,7 @@ function podQuery(...filters) {
     });
 }
 function runnerQuery(selector, ...filters) {
-    return (0,query/* query */.P)(['pods', '--all-namespaces', `--selector=${selector}`, ...filters], NAME_FIELDS, workloads/* keyOf */.TN);
+    return (0,query/* query */.P)(['pods', '--all-namespaces', `--selector=${selector}`, ...filters], NAME_FIELDS, pods_workloads/* keyOf */.TN);
 }
 function selectorError(result) {
     return result?.kind === 'refused' && /\(BadRequest\)|unable to parse requirement/.test(result.why)
@@ -42961,6 +43328,7 @@ const NODES = (0,query/* query */.P)(['nodes'], {
     ready: READY_FIELD,
     cpu: '.status.allocatable.cpu',
     memory: '.status.allocatable.memory',
+    baseline: `.metadata.annotations.${BASELINE}`,
 }, (cells) => ({
     name: cells.name,
     labels: (0,query/* json */.Pq)(cells.labels, {}),
@@ -42968,6 +43336,7 @@ const NODES = (0,query/* query */.P)(['nodes'], {
     unschedulable: cells.unschedulable === 'true',
     ready: cells.ready === 'True',
     allocatable: sumResources(cells.cpu, cells.memory),
+    awaited: Object.keys(parseBaseline(cells.baseline) ?? {}),
 }));
 const VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     name: '.metadata.name',
@@ -43000,7 +43369,7 @@ async function observeOtherNodes(kubectl, node) {
     if (volumes.kind === 'unknown')
         return volumes;
     const others = nodes.value.filter(({ name }) => name !== node);
-    return (0,known/* known */.eO)(new scheduling/* Placement */.W(others, pods.value.filter((pod) => !(0,workloads/* isFinished */.$g)(pod)), volumes.value));
+    return (0,known/* known */.eO)(new scheduling/* Placement */.W(others, pods.value.filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod)), volumes.value));
 }
 function sumResources(cpu, memory) {
     const sum = (quantities) => quantities.split(' ').reduce((total, each) => total + parseQuantity(each), 0);
@@ -43016,7 +43385,7 @@ function parseQuantity(quantity) {
     return Number(number) * factor;
 }
 const SCALE_SETS = (0,query/* query */.P)(['autoscalingrunnersets.actions.github.com', '--all-namespaces'], placeableFields('.spec.template.spec'), parsePlaceable);
-const DNS_DEPLOYMENTS = (0,query/* query */.P)(['deployments.apps', `--namespace=${workloads/* SYSTEM_NAMESPACE */.eG}`, `--selector=${pods_dns/* DNS_SELECTOR */.OW}`], { ...NAME_FIELDS, replicas: '.spec.replicas' }, ({ replicas }) => replicas);
+const DNS_DEPLOYMENTS = (0,query/* query */.P)(['deployments.apps', `--namespace=${pods_workloads/* SYSTEM_NAMESPACE */.eG}`, `--selector=${pods_dns/* DNS_SELECTOR */.OW}`], { ...NAME_FIELDS, replicas: '.spec.replicas' }, ({ replicas }) => replicas);
 async function observeDns(kubectl, pods) {
     if (pods.kind === 'unknown')
         return pods;
@@ -43053,7 +43422,7 @@ async function findOwnNodes(kubectl, candidates) {
         return (0,known/* known */.eO)([]);
     const queries = [
         ...names.map((name) => podQuery(`--field-selector=metadata.name=${name}`)),
-        podQuery(`--selector=${workloads/* WORKFLOW_LABEL */.FC}`),
+        podQuery(`--selector=${pods_workloads/* WORKFLOW_LABEL */.FC}`),
     ];
     const results = await kubectl.run(queries);
     const lists = queries.map((each, index) => each.parse(results[index]));
@@ -43062,8 +43431,8 @@ async function findOwnNodes(kubectl, candidates) {
         return failure;
     const own = lists
         .flatMap((each) => (0,known/* valueOr */.dd)(each, []))
-        .filter((pod) => names.includes(pod.name) || names.includes(pod.labels[workloads/* WORKFLOW_LABEL */.FC] ?? ''));
-    return (0,known/* known */.eO)([...new Set(own.filter((pod) => pod.node !== '' && !(0,workloads/* isFinished */.$g)(pod)).map(({ node }) => node))]);
+        .filter((pod) => names.includes(pod.name) || names.includes(pod.labels[pods_workloads/* WORKFLOW_LABEL */.FC] ?? ''));
+    return (0,known/* known */.eO)([...new Set(own.filter((pod) => pod.node !== '' && !(0,pods_workloads/* isFinished */.$g)(pod)).map(({ node }) => node))]);
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/dns.js
@@ -43123,7 +43492,7 @@ class DnsHandover {
     }
     #wait({ pods }) {
         const starting = pods.find(({ ready }) => !ready);
-        const cause = starting === undefined ? '' : `: ${(0,workloads/* describeUnready */.On)(starting)}`;
+        const cause = starting === undefined ? '' : `: ${(0,pods_workloads/* describeUnready */.On)(starting)}`;
         this.#options.progress(`Waiting for a DNS pod on a node other than ${this.#node}${cause}.`);
         return (0,step_result/* failed */.g)(`${this.#node} has the only ready DNS pod, and none became ready on another node${cause}`);
     }
@@ -43257,170 +43626,9 @@ var advice = __webpack_require__(28076);
 var pods_fate = __webpack_require__(64966);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/api-outage.js
 var api_outage = __webpack_require__(18810);
-;// CONCATENATED MODULE: ./lib/core/state/pods/baseline.js
-
-
-const ELSEWHERE = ' on other nodes';
-const NO_WORKLOAD = '';
-const KEY = new RegExp(`^([A-Za-z][-.\\w]*) ([^/]+)/(\\S+)(${ELSEWHERE})?$`);
-function parseWorkload(key) {
-    const [, kind, namespace = '', name = ''] = KEY.exec(key) ?? [];
-    return kind === undefined ? null : { kind, namespace, name };
-}
-function isSystemDeployment(key) {
-    return key.startsWith(`Deployment ${workloads/* SYSTEM_NAMESPACE */.eG}/`);
-}
-function workloadKey(namespace, { apiVersion = '', kind, name }) {
-    const [group = ''] = apiVersion.split('/');
-    return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
-}
-function groupPodsByWorkload({ pods, replicaSets, nodes }, node) {
-    const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${(0,workloads/* keyOf */.TN)(set)}`, set]));
-    const counted = pods.filter((pod) => (0,workloads/* isActivePod */.OV)(pod) || (!pod.ready && isStranded(pod, nodes, node)));
-    return Map.groupBy(counted, (pod) => {
-        if (pod.controller === null)
-            return NO_WORKLOAD;
-        const own = workloadKey(pod.namespace, pod.controller);
-        if (!(0,workloads/* isEvictable */.ex)(pod))
-            return pod.node === node ? own : own + ELSEWHERE;
-        const set = sets.get(own);
-        if (set?.replicas === 0)
-            return NO_WORKLOAD;
-        return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
-    });
-}
-function isAsleep({ name, ready }, changing) {
-    return name !== changing && !ready;
-}
-function isStranded(pod, nodes, node) {
-    const isOnSleepingNode = nodes.some((each) => each.name === pod.node && isAsleep(each, node));
-    return isOnSleepingNode && !(0,workloads/* isFinished */.$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
-}
-const countReady = (pods = []) => pods.filter(({ ready }) => ready).length;
-function computeBaseline(snapshot, { node, startsServer, runners }, earlier) {
-    const endsByItself = (pod) => (0,workloads/* isJobPod */.NH)(pod) || (0,workloads/* hasRunnerOwner */.QP)(pod) || (0,workloads/* isWorkflowPod */.$E)(pod) || runners.includes((0,workloads/* keyOf */.TN)(pod));
-    const isAffected = (pod) => pod.node === node || (startsServer && pod.namespace === workloads/* SYSTEM_NAMESPACE */.eG && pod.controller?.kind !== 'Node');
-    const mustReturn = (pod) => isAffected(pod) && pod.ready && !endsByItself(pod);
-    const baseline = { ...earlier };
-    for (const [key, pods] of groupPodsByWorkload(snapshot, node)) {
-        if (key !== NO_WORKLOAD && pods.some(mustReturn))
-            baseline[key] = Math.max(countReady(pods), earlier[key] ?? 0);
-    }
-    return baseline;
-}
-function findShortfalls(baseline, node, snapshot) {
-    const groups = groupPodsByWorkload(snapshot, node);
-    return Object.entries(baseline).flatMap(([stored, before]) => {
-        const key = migrateKey(stored, snapshot);
-        const workload = parseWorkload(key);
-        if (workload === null)
-            return [];
-        const pods = groups.get(key) ?? [];
-        const needsCheck = countReady(pods) < before || isSystemDeployment(key);
-        return needsCheck ? { ...workload, key, before, pods } : [];
-    });
-}
-function migrateKey(key, { replicaSets }) {
-    const withoutHash = (text) => text.replace(/-\w+$/, '');
-    const set = replicaSets.find((each) => key === `ReplicaSet ${(0,workloads/* keyOf */.TN)(each)}`) ??
-        replicaSets.find((each) => withoutHash(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
-    return set?.controller ? workloadKey(set.namespace, set.controller) : key;
-}
-function describeShortfall(shortfall, demand, wait) {
-    const { key, before, pods } = shortfall;
-    const excused = pods.filter((pod) => !pod.ready && isExcused(pod, wait));
-    const ready = Math.min(countReady(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
-    const needed = Math.min(before, countWantedPods(shortfall, demand, wait) - excused.length);
-    if (needed > 0 && demand?.isEditPending)
-        return `${key} (its rollout has not begun)`;
-    if (ready >= needed)
-        return null;
-    const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
-    const detail = example === undefined ? '' : `: ${(0,workloads/* describeUnready */.On)(example)}`;
-    return `${key} (${ready} of ${needed} pods ready${detail})`;
-}
-function countWantedPods({ kind, namespace, name, before, pods }, demand, snapshot) {
-    if (demand?.isOver)
-        return 0;
-    if (demand === null || kind === 'Node')
-        return pods.length;
-    if (demand.daemons === null) {
-        return demand.replicas ?? (snapshot.staysCordoned ? pods.length : Math.max(before, pods.length));
-    }
-    const existing = snapshot.pods.filter((pod) => (0,workloads/* isActivePod */.OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
-    return pods.length + Math.max(0, demand.daemons - existing.length);
-}
-function isExcused(pod, { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected }) {
-    if (isStranded(pod, nodes, node))
-        return true;
-    const isRejected = (0,workloads/* isEvictable */.ex)(pod) && pod.node === '' && pod.schedulingError !== '';
-    if (!isRejected)
-        return false;
-    if (skipsRejected)
-        return true;
-    const asleep = nodes.filter((each) => isAsleep(each, node));
-    const fits = (among) => new scheduling/* Placement */.W(among.map(scheduling/* asReadyAndUncordoned */.uF), pods.filter(workloads/* isActivePod */.OV), []).admits(pod);
-    if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each))))
-        return true;
-    const own = nodes.find(({ name }) => name === node);
-    return skipsPodsNotAdmitted && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null;
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/desired-replicas.js
-
-
-
-const RESOURCES = new Map([
-    ['Deployment', 'deployments.apps'],
-    ['ReplicaSet', 'replicasets.apps'],
-    ['StatefulSet', 'statefulsets.apps'],
-    ['DaemonSet', 'daemonsets.apps'],
-    ['Node', 'nodes'],
-]);
-const desired_replicas_FIELDS = {
-    ...NAME_FIELDS,
-    deleted: '.metadata.deletionTimestamp',
-    generation: '.metadata.generation',
-    observed: '.status.observedGeneration',
-    ready: '.status.readyReplicas',
-    replicas: '.spec.replicas',
-    daemons: '.status.desiredNumberScheduled',
-    completed: '.status.completionTime',
-    finished: '.status.finishedAt',
-    phase: '.status.phase',
-};
-const parseCount = (cell) => (/^\d+$/.test(cell) ? Number(cell) : null);
-function desiredReplicasQuery(kind) {
-    const hasStatus = ({ observed }) => kind === 'Deployment' && observed !== '';
-    return (0,query/* query */.P)([RESOURCES.get(kind) ?? kind, '--all-namespaces'], desired_replicas_FIELDS, (cells) => ({
-        namespace: cells.namespace,
-        name: cells.name,
-        replicas: parseCount(cells.replicas),
-        daemons: parseCount(cells.daemons),
-        isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
-        ready: hasStatus(cells) ? Number(cells.ready) : null,
-        isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
-    }));
-}
-async function readDesiredReplicas(servers, workloads) {
-    const byKind = Map.groupBy(workloads, ({ kind }) => kind);
-    const lists = [...byKind].map(([kind, own]) => ({ ...desiredReplicasQuery(kind), own }));
-    const results = lists.length === 0 ? [] : await servers.run(lists);
-    return lists.flatMap(({ parse, own }, index) => {
-        const listed = parse(results[index]);
-        return own.map((workload) => {
-            if (listed.kind === 'unknown')
-                return [workload, listed];
-            const object = listed.value.find(({ namespace, name }) => name === workload.name && ['', workload.namespace].includes(namespace));
-            return [workload, (0,known/* known */.eO)(object ?? null)];
-        });
-    });
-}
-
+// EXTERNAL MODULE: ./lib/core/state/pods/baseline.js
+var pods_baseline = __webpack_require__(70459);
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/baseline.js
-
-
-
 
 
 
@@ -43450,6 +43658,9 @@ function parsePodsAndNodes(result) {
         return nodes;
     return (0,known/* known */.eO)({ pods: pods.value, replicaSets: replicaSets.value, nodes: nodes.value });
 }
+async function readPods(servers) {
+    return parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
+}
 function baselineQuery(node) {
     const fields = {
         name: '.metadata.name',
@@ -43476,59 +43687,10 @@ async function recordBaseline(servers, node, options, becomesServer = false) {
         const startsServer = becomesServer || snapshot.value.nodes.some(({ name, labels }) => name === node && (0,node_changes/* hasServerLabel */.o6)(labels));
         const runners = (0,known/* valueOr */.dd)(selected.parse(results[2]), []);
         const floor = { ...Object.fromEntries(options.recovered), ...earlier.value[0] };
-        const baseline = computeBaseline(snapshot.value, { node, startsServer, runners }, floor);
+        const baseline = (0,pods_baseline/* computeBaseline */.bL)(snapshot.value, { node, startsServer, runners, now: options.clock() }, floor);
         return Object.keys(baseline).length === 0 ? step_result.OK : storeBaseline(servers, node, baseline);
     });
     return result.ok ? step_result.OK : (0,step_result/* failed */.g)(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
-}
-async function awaitWorkloads(servers, node, { ifUnready, acceptsStranded, takenOut, staysCordoned }, options) {
-    const skips = {
-        skipsPodsNotAdmitted: acceptsStranded ?? ifUnready === 'warns',
-        skipsRejected: takenOut !== undefined,
-        staysCordoned: staysCordoned ?? takenOut === 'this',
-    };
-    let baseline;
-    const result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, async () => {
-        if (baseline === undefined) {
-            const stored = await (0,query/* runQuery */.GB)(servers, baselineQuery(node));
-            if (stored.kind === 'unknown')
-                return (0,step_result/* failed */.g)(`Could not read the Node ${node}: ${stored.why}`);
-            baseline = stored.value[0] ?? null;
-        }
-        if (baseline === null || ifUnready === 'skips')
-            return step_result.OK;
-        const unready = await describeUnreadyWorkloads(servers, node, baseline, skips);
-        if (unready.kind === 'unknown')
-            return (0,step_result/* failed */.g)(`Could not list the pods: ${unready.why}`);
-        if (unready.value.length === 0)
-            return step_result.OK;
-        options.progress(`Waiting for ${(0,workloads/* listObjects */.L)(unready.value)}.`);
-        return (0,step_result/* failed */.g)(`These workloads are less ready than before ${node} was changed: ${(0,workloads/* listObjects */.L)(unready.value)}`);
-    });
-    options.recovered.clear();
-    if (result.ok && ifUnready === 'fails') {
-        for (const [key, count] of Object.entries(baseline ?? {}))
-            if (isSystemDeployment(key))
-                options.recovered.set(key, count);
-    }
-    const isRestartFinished = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
-    if (!baseline || !isRestartFinished || takenOut === 'this')
-        return result;
-    const removed = await (0,api_outage/* despiteOutage */.E1)(options, () => storeBaseline(servers, node, null));
-    return removed.ok ? result : removed;
-}
-async function describeUnreadyWorkloads(servers, node, baseline, skips) {
-    const snapshot = parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
-    if (snapshot.kind === 'unknown')
-        return snapshot;
-    const wait = { ...snapshot.value, node, ...skips };
-    const workloads = await readDesiredReplicas(servers, findShortfalls(baseline, node, snapshot.value));
-    const descriptions = workloads.flatMap(([workload, desired]) => {
-        if (desired.kind === 'unknown')
-            return `${workload.key} (it could not be read: ${desired.why})`;
-        return describeShortfall(workload, desired.value, wait) ?? [];
-    });
-    return (0,known/* known */.eO)(descriptions);
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/blocked-by-cordon.js
@@ -43583,7 +43745,7 @@ class Eviction {
     #budgets = [];
     constructor(servers, pods, mode, otherNodes, clocks) {
         const isStuck = (pod) => clocks.clock() - Date.parse(pod.deletionTimestamp) > STUCK_SECONDS * 1000;
-        const leaving = pods.filter((pod) => (0,workloads/* isEvictable */.ex)(pod) && !(0,workloads/* isFinished */.$g)(pod) && !isStuck(pod));
+        const leaving = pods.filter((pod) => (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isFinished */.$g)(pod) && !isStuck(pod));
         this.startedAt = (0,running_time/* runningTime */.XX)(clocks);
         this.#servers = servers;
         this.#mode = mode;
@@ -43592,12 +43754,12 @@ class Eviction {
         this.#uids = new Set(leaving.map(({ uid }) => uid));
     }
     remaining(pods, view) {
-        const isDone = (pod) => (0,workloads/* isFinished */.$g)(pod) && (!(0,workloads/* isTerminating */.fy)(pod) || pod.finalizers.length > 0);
+        const isDone = (pod) => (0,pods_workloads/* isFinished */.$g)(pod) && (!(0,pods_workloads/* isTerminating */.fy)(pod) || pod.finalizers.length > 0);
         const counts = (pod) => this.#uids.has(pod.uid) || (0,pods_fate/* isBarePod */._m)(pod, view);
         return pods.filter((pod) => counts(pod) && !isDone(pod) && !this.#kept.has(pod.uid));
     }
     describeKept(pods) {
-        return pods.filter(({ uid }) => this.#kept.has(uid)).map((pod) => `${(0,workloads/* keyOf */.TN)(pod)} (${this.#kept.get(pod.uid)})`);
+        return pods.filter(({ uid }) => this.#kept.has(uid)).map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${this.#kept.get(pod.uid)})`);
     }
     async evict(pods, view, { signal, onError, onDeleted }) {
         if (pods.every((pod) => this.#isLeaving(pod)))
@@ -43620,7 +43782,7 @@ class Eviction {
                     this.#errors.set(pod.uid, { why: result?.why ?? 'the request was not sent', since });
                 if (result?.kind !== 'ok' || loss === null)
                     continue;
-                onDeleted(`${(0,workloads/* keyOf */.TN)(pod)} (${loss})`);
+                onDeleted(`${(0,pods_workloads/* keyOf */.TN)(pod)} (${loss})`);
                 this.startedAt = now;
             }
             if (this.#errors.size > errorsBefore)
@@ -43630,7 +43792,7 @@ class Eviction {
     }
     #listDue(pods, view, now) {
         const around = { ...view, budgets: this.#budgets, otherNodes: this.#otherNodes };
-        const servesVolume = (pod) => (0,workloads/* isLonghornPod */.P9)(pod) && pods.some((other) => this.#otherNodes.mayAttachVolume(other));
+        const servesVolume = (pod) => (0,pods_workloads/* isLonghornPod */.P9)(pod) && pods.some((other) => this.#otherNodes.mayAttachVolume(other));
         const removals = [];
         this.#refused.clear();
         for (const pod of pods) {
@@ -43676,7 +43838,7 @@ class Eviction {
             .map((pod) => (this.#isLeaving(pod) ? explainTermination(pod, isNodeReady, now) : this.#explainRefusal(pod)));
     }
     #isLeaving(pod) {
-        return (0,workloads/* isTerminating */.fy)(pod) || this.#accepted.has(pod.uid);
+        return (0,pods_workloads/* isTerminating */.fy)(pod) || this.#accepted.has(pod.uid);
     }
     #explainRefusal(pod) {
         const refusal = this.#refused.get(pod.uid);
@@ -43698,8 +43860,8 @@ function explainTermination(pod, isNodeReady, now) {
         const fix = 'Bring the node back, or run this again: a node that is not Ready is not drained.';
         return { pod, cause: 'cannot terminate because the Node is not Ready', fix };
     }
-    if (!(0,workloads/* isTerminating */.fy)(pod) || Date.parse(pod.deletionTimestamp) + CLEANUP_SECONDS * 1000 > now) {
-        const cause = (0,workloads/* isTerminating */.fy)(pod)
+    if (!(0,pods_workloads/* isTerminating */.fy)(pod) || Date.parse(pod.deletionTimestamp) + CLEANUP_SECONDS * 1000 > now) {
+        const cause = (0,pods_workloads/* isTerminating */.fy)(pod)
             ? `terminating, with a grace period until ${pod.deletionTimestamp}`
             : 'terminating';
         return {
@@ -43747,17 +43909,17 @@ const DESCRIPTIONS = {
 };
 const STATES = (0,query/* query */.P)([RESOURCE, '--all-namespaces'], runner_pods_FIELDS, (cells) => {
     if (cells.job || cells.request)
-        return [(0,workloads/* keyOf */.TN)(cells), 'busy'];
+        return [(0,pods_workloads/* keyOf */.TN)(cells), 'busy'];
     if (cells.deleted)
-        return [(0,workloads/* keyOf */.TN)(cells), 'deregistering'];
-    return [(0,workloads/* keyOf */.TN)(cells), cells.id ? 'idle' : 'unregistered'];
+        return [(0,pods_workloads/* keyOf */.TN)(cells), 'deregistering'];
+    return [(0,pods_workloads/* keyOf */.TN)(cells), cells.id ? 'idle' : 'unregistered'];
 });
 async function observeRunners(servers, pods) {
-    const states = new Map(pods.every(workloads/* isWorkflowPod */.$E) ? [] : (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, STATES), []));
-    return pods.map((pod) => ({ pod, state: (0,workloads/* isWorkflowPod */.$E)(pod) ? 'workflow' : (states.get((0,workloads/* keyOf */.TN)(pod)) ?? 'unknown') }));
+    const states = new Map(pods.every(pods_workloads/* isWorkflowPod */.$E) ? [] : (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, STATES), []));
+    return pods.map((pod) => ({ pod, state: (0,pods_workloads/* isWorkflowPod */.$E)(pod) ? 'workflow' : (states.get((0,pods_workloads/* keyOf */.TN)(pod)) ?? 'unknown') }));
 }
 function describeRunner({ pod, state }) {
-    return `${(0,workloads/* keyOf */.TN)(pod)} (${DESCRIPTIONS[state]})`;
+    return `${(0,pods_workloads/* keyOf */.TN)(pod)} (${DESCRIPTIONS[state]})`;
 }
 function adviseOnStuckRunner(runners) {
     const stuck = runners.find(({ state }) => ['busy', 'workflow', 'unknown'].includes(state));
@@ -43811,8 +43973,8 @@ async function returnToService(servers, node, options, keepsBaseline = false) {
 
 
 const WORKFLOW_POLL_SECONDS = 5;
-const workflow_pods_PODS = podQuery(`--selector=${workloads/* WORKFLOW_LABEL */.FC}`);
-const RUNNING = (0,query/* query */.P)(['pods', '--all-namespaces', '--field-selector=status.phase=Running'], NAME_FIELDS, workloads/* keyOf */.TN);
+const workflow_pods_PODS = podQuery(`--selector=${pods_workloads/* WORKFLOW_LABEL */.FC}`);
+const RUNNING = (0,query/* query */.P)(['pods', '--all-namespaces', '--field-selector=status.phase=Running'], NAME_FIELDS, pods_workloads/* keyOf */.TN);
 const workflow_pods_NODES = (0,query/* query */.P)(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
 async function awaitWorkflowPods(servers, node, options) {
     const { sleep, signal, progress, drainTimeoutSeconds } = options;
@@ -43835,25 +43997,25 @@ async function awaitWorkflowPods(servers, node, options) {
         const waited = ((0,running_time/* runningTime */.XX)(options) - startedAt) / 1000;
         const jobs = `jobs that may use the API server on ${node}`;
         if (waited < drainTimeoutSeconds) {
-            progress(`Waiting for ${jobs} (${(0,poll/* formatMinutes */.dp)(waited)}): ${(0,workloads/* listObjects */.L)(pods.value)}.`);
+            progress(`Waiting for ${jobs} (${(0,poll/* formatMinutes */.dp)(waited)}): ${(0,pods_workloads/* listObjects */.L)(pods.value)}.`);
         }
         else if (first.length > 0) {
-            return (0,step_result/* failed */.g)(`After ${(0,poll/* formatMinutes */.dp)(waited)}, there were still ${jobs}: ${(0,workloads/* listObjects */.L)(first)}. Retry when they have finished, cancel them, or increase ${(0,option_names/* optionToChange */.fN)('drain-timeout')}.`);
+            return (0,step_result/* failed */.g)(`After ${(0,poll/* formatMinutes */.dp)(waited)}, there were still ${jobs}: ${(0,pods_workloads/* listObjects */.L)(first)}. Retry when they have finished, cancel them, or increase ${(0,option_names/* optionToChange */.fN)('drain-timeout')}.`);
         }
         else {
-            progress(`Continuing after ${(0,option_names/* bareOption */.kx)('drain-timeout')}, despite newer ${jobs}: ${(0,workloads/* listObjects */.L)(pods.value)}. Check their results.`);
+            progress(`Continuing after ${(0,option_names/* bareOption */.kx)('drain-timeout')}, despite newer ${jobs}: ${(0,pods_workloads/* listObjects */.L)(pods.value)}. Check their results.`);
             return step_result.OK;
         }
         return null;
     };
-    const result = await (0,wait/* waitFor */.f)(check, { sleep, signal, pauseSeconds: WORKFLOW_POLL_SECONDS });
+    const result = await (0,wait/* waitFor */.fm)(check, { sleep, signal, pauseSeconds: WORKFLOW_POLL_SECONDS });
     return result ?? (0,step_result/* failed */.g)('The run was cancelled during the drain.');
 }
 async function listWorkflowPods(servers, own) {
     const pods = await (0,query/* runQuery */.GB)(servers, workflow_pods_PODS);
     if (pods.kind === 'unknown')
         return pods;
-    const running = pods.value.filter((pod) => !(0,workloads/* isFinished */.$g)(pod) && !own.includes(pod.name) && !own.includes(pod.labels[workloads/* WORKFLOW_LABEL */.FC] ?? ''));
+    const running = pods.value.filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod) && !own.includes(pod.name) && !own.includes(pod.labels[pods_workloads/* WORKFLOW_LABEL */.FC] ?? ''));
     if (running.length === 0)
         return (0,known/* known */.eO)([]);
     const nodes = await (0,query/* runQuery */.GB)(servers, workflow_pods_NODES);
@@ -43863,8 +44025,8 @@ async function listWorkflowPods(servers, own) {
     const runners = await (0,query/* runQuery */.GB)(servers, RUNNING);
     if (runners.kind === 'unknown')
         return runners;
-    const hasRunner = ({ namespace, labels }) => runners.value.includes((0,workloads/* keyOf */.TN)({ namespace, name: labels[workloads/* WORKFLOW_LABEL */.FC] ?? '' }));
-    return (0,known/* known */.eO)(running.filter((pod) => live.has(pod.node) && hasRunner(pod)).map(workloads/* keyOf */.TN));
+    const hasRunner = ({ namespace, labels }) => runners.value.includes((0,pods_workloads/* keyOf */.TN)({ namespace, name: labels[pods_workloads/* WORKFLOW_LABEL */.FC] ?? '' }));
+    return (0,known/* known */.eO)(running.filter((pod) => live.has(pod.node) && hasRunner(pod)).map(pods_workloads/* keyOf */.TN));
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/drain/drain-node.js
@@ -43959,7 +44121,7 @@ class NodeDrain {
     #startedAt;
     #eviction = null;
     #preparedAt = null;
-    #isRunner = (0,workloads/* createRunnerTest */.zA)([]);
+    #isRunner = (0,pods_workloads/* createRunnerTest */.zA)([]);
     #lastReport = '';
     #notReadySince = null;
     constructor(servers, node, mode, options) {
@@ -43990,7 +44152,7 @@ class NodeDrain {
             this.#report(`${reason} Retrying.`);
             return { pauseSeconds: api_outage/* API_RETRY_SECONDS */.u };
         };
-        const last = await (0,wait/* waitFor */.f)(round, { sleep, signal, pauseSeconds: pauseAfter, until: isFinal });
+        const last = await (0,wait/* waitFor */.fm)(round, { sleep, signal, pauseSeconds: pauseAfter, until: isFinal });
         return isFinal(last) ? last : CANCELLED;
     }
     async #observe() {
@@ -44008,8 +44170,8 @@ class NodeDrain {
         if (selected.kind === 'unknown' && this.#mode.waits)
             return selected;
         if (selected.kind === 'known')
-            this.#isRunner = (0,workloads/* createRunnerTest */.zA)(selected.value);
-        const awaited = pods.value.filter((pod) => this.#mode.waits && !(0,workloads/* isFinished */.$g)(pod) && this.#isRunner(pod));
+            this.#isRunner = (0,pods_workloads/* createRunnerTest */.zA)(selected.value);
+        const awaited = pods.value.filter((pod) => this.#mode.waits && !(0,pods_workloads/* isFinished */.$g)(pod) && this.#isRunner(pod));
         return (0,known/* known */.eO)({ state: states.value[0], pods: pods.value, runners: await observeRunners(this.#servers, awaited) });
     }
     async #advance({ state, pods, runners }) {
@@ -44033,8 +44195,8 @@ class NodeDrain {
     async #awaitRunners(runners, state) {
         const { drainTimeoutSeconds, signal } = this.#options;
         const waited = this.#since(this.#startedAt);
-        const runnerKeys = new Set(runners.map(({ pod }) => (0,workloads/* keyOf */.TN)(pod)));
-        const pending = (await findPodsBlockedByCordon(this.#servers)).filter(({ namespace, labels }) => runnerKeys.has((0,workloads/* keyOf */.TN)({ namespace, name: labels[workloads/* WORKFLOW_LABEL */.FC] ?? '' })));
+        const runnerKeys = new Set(runners.map(({ pod }) => (0,pods_workloads/* keyOf */.TN)(pod)));
+        const pending = (await findPodsBlockedByCordon(this.#servers)).filter(({ namespace, labels }) => runnerKeys.has((0,pods_workloads/* keyOf */.TN)({ namespace, name: labels[pods_workloads/* WORKFLOW_LABEL */.FC] ?? '' })));
         if (signal.aborted)
             return CANCELLED;
         const count = `${runners.length} runner ${runners.length === 1 ? 'pod' : 'pods'}`;
@@ -44056,7 +44218,7 @@ class NodeDrain {
             return this.#awaitJobs(jobs);
         if (this.#preparedAt === null) {
             const recorded = await this.#recordBaseline(pods, state);
-            const hasDns = pods.some((pod) => (0,pods_dns/* isDnsPod */.Lu)(pod) && (0,workloads/* isEvictable */.ex)(pod));
+            const hasDns = pods.some((pod) => (0,pods_dns/* isDnsPod */.Lu)(pod) && (0,pods_workloads/* isEvictable */.ex)(pod));
             const prepared = recorded.ok && hasDns ? await this.#dns.beforeEviction() : recorded;
             if (!prepared.ok)
                 return prepared;
@@ -44085,7 +44247,7 @@ class NodeDrain {
     }
     #awaitJobs(pods) {
         const { drainTimeoutSeconds } = this.#options;
-        const names = (0,workloads/* listObjects */.L)(pods.map(workloads/* keyOf */.TN));
+        const names = (0,pods_workloads/* listObjects */.L)(pods.map(pods_workloads/* keyOf */.TN));
         if (this.#since(this.#startedAt) >= drainTimeoutSeconds) {
             return (0,step_result/* failed */.g)(`Kubernetes Jobs were still running on ${this.#node} after ${(0,poll/* formatMinutes */.dp)(drainTimeoutSeconds)}: ${names}. ${(0,advice/* adviseOnJobs */.AJ)()}`);
         }
@@ -44094,7 +44256,7 @@ class NodeDrain {
     }
     async #awaitHelm(pods, since) {
         const { stepTimeoutSeconds } = this.#options;
-        const names = (0,workloads/* listObjects */.L)(pods.map(workloads/* keyOf */.TN));
+        const names = (0,pods_workloads/* listObjects */.L)(pods.map(pods_workloads/* keyOf */.TN));
         if (this.#since(since) >= stepTimeoutSeconds) {
             return (0,step_result/* failed */.g)(`Helm was still running on ${this.#node} after ${stepTimeoutSeconds} seconds (${(0,option_names/* bareOption */.kx)('step-timeout')}): ${names}. An interruption could leave its chart half installed. Retry when Helm has finished. ${(0,quoting/* quoteWords */.AD)('kubectl', 'logs', '-n', pods[0]?.namespace ?? '', pods[0]?.name ?? '')} shows what it waits for.`);
         }
@@ -44104,7 +44266,7 @@ class NodeDrain {
     async #evict(pods, { ready }, view) {
         const { clock, signal, stepTimeoutSeconds } = this.#options;
         if (this.#eviction === null) {
-            if (!pods.some(workloads/* isEvictable */.ex))
+            if (!pods.some(pods_workloads/* isEvictable */.ex))
                 return step_result.OK;
             const otherNodes = await observeOtherNodes(this.#servers, this.#node);
             if (otherNodes.kind === 'unknown')
@@ -44117,7 +44279,7 @@ class NodeDrain {
         if (remaining.length === 0)
             return keptPods.length === 0 ? step_result.OK : { ok: true, keptPods };
         const delays = () => eviction.explainDelays(remaining, ready, clock());
-        const causes = () => (0,workloads/* listObjects */.L)(delays().map(({ pod, cause }) => `${(0,workloads/* keyOf */.TN)(pod)} (${cause})`));
+        const causes = () => (0,pods_workloads/* listObjects */.L)(delays().map(({ pod, cause }) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${cause})`));
         if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
             const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (${(0,option_names/* bareOption */.kx)('step-timeout')})`;
             return (0,step_result/* failed */.g)([`${summary}: ${causes()}.`, ...eviction.adviseOn(delays())].join(' '));
@@ -44146,9 +44308,9 @@ class NodeDrain {
     }
 }
 function describeRunnerWait(runners, pending, { ready }) {
-    const sentences = [`${(0,workloads/* listObjects */.L)(runners.map(describeRunner))}.`];
+    const sentences = [`${(0,pods_workloads/* listObjects */.L)(runners.map(describeRunner))}.`];
     if (pending.length > 0)
-        sentences.push(`The cordon keeps these workflow pods Pending: ${(0,workloads/* listObjects */.L)(pending.map(workloads/* keyOf */.TN))}.`);
+        sentences.push(`The cordon keeps these workflow pods Pending: ${(0,pods_workloads/* listObjects */.L)(pending.map(pods_workloads/* keyOf */.TN))}.`);
     if (!ready) {
         sentences.push(`The Node is not Ready, so the status of its pods may be outdated. If the machine is asleep or offline, wake or reconnect it. Otherwise the drain stops within ${(0,poll/* formatMinutes */.dp)(NOT_READY_SECONDS)}.`);
     }
@@ -44868,6 +45030,167 @@ async function recordNodeBeforeRestart(servers, node, observed) {
     return annotateNode(servers, node, { [BEFORE_RESTART]: JSON.stringify(before) });
 }
 
+// EXTERNAL MODULE: ./lib/core/state/pods/finished-nodes.js
+var finished_nodes = __webpack_require__(44134);
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/desired-replicas.js
+
+
+
+const RESOURCES = new Map([
+    ['Deployment', 'deployments.apps'],
+    ['ReplicaSet', 'replicasets.apps'],
+    ['StatefulSet', 'statefulsets.apps'],
+    ['DaemonSet', 'daemonsets.apps'],
+    ['Node', 'nodes'],
+]);
+const desired_replicas_FIELDS = {
+    ...NAME_FIELDS,
+    deleted: '.metadata.deletionTimestamp',
+    generation: '.metadata.generation',
+    observed: '.status.observedGeneration',
+    ready: '.status.readyReplicas',
+    replicas: '.spec.replicas',
+    daemons: '.status.desiredNumberScheduled',
+    completed: '.status.completionTime',
+    finished: '.status.finishedAt',
+    phase: '.status.phase',
+};
+const parseCount = (cell) => (/^\d+$/.test(cell) ? Number(cell) : null);
+function desiredReplicasQuery(kind) {
+    const hasStatus = ({ observed }) => kind === 'Deployment' && observed !== '';
+    return (0,query/* query */.P)([RESOURCES.get(kind) ?? kind, '--all-namespaces'], desired_replicas_FIELDS, (cells) => ({
+        namespace: cells.namespace,
+        name: cells.name,
+        replicas: parseCount(cells.replicas),
+        daemons: parseCount(cells.daemons),
+        isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
+        ready: hasStatus(cells) ? Number(cells.ready) : null,
+        isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
+    }));
+}
+async function readDesiredReplicas(servers, workloads) {
+    const byKind = Map.groupBy(workloads, ({ kind }) => kind);
+    const lists = [...byKind].map(([kind, own]) => ({ ...desiredReplicasQuery(kind), own }));
+    const results = lists.length === 0 ? [] : await servers.run(lists);
+    return lists.flatMap(({ parse, own }, index) => {
+        const listed = parse(results[index]);
+        return own.map((workload) => {
+            if (listed.kind === 'unknown')
+                return [workload, listed];
+            const object = listed.value.find(({ namespace, name }) => name === workload.name && ['', workload.namespace].includes(namespace));
+            return [workload, (0,known/* known */.eO)(object ?? null)];
+        });
+    });
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/await-workloads.js
+
+
+
+
+
+
+
+
+
+
+const NO_TURN = { finished: [], unrepaired: [], hasNewRelease: false };
+const TRIAL_SECONDS = 60;
+const TRIAL_POLL_SECONDS = 10;
+async function awaitWorkloads(servers, node, step, options) {
+    const { ifUnready, takenOut, turn = NO_TURN } = step;
+    const { recovered, seenReady, trials } = options;
+    const nodes = [...turn.finished, node];
+    const mayPostpone = turn.unrepaired.length > 0 && !turn.hasNewRelease;
+    const patienceEndsAt = (0,running_time/* runningTime */.XX)(options) + TRIAL_SECONDS * 1000;
+    let baseline;
+    let last = { result: step_result.OK };
+    const check = async () => {
+        if (baseline === undefined) {
+            const stored = await (0,query/* runQuery */.GB)(servers, baselineQuery(node));
+            if (stored.kind === 'unknown')
+                return (0,step_result/* failed */.g)(`Could not read the Node ${node}: ${stored.why}`);
+            baseline = stored.value[0] ?? null;
+        }
+        if (ifUnready === 'skips' || (baseline === null && Object.keys(seenReady).length === 0))
+            return step_result.OK;
+        last = await checkWorkloads(servers, node, step, baseline ?? {}, options);
+        const isReleaseAtWork = mayPostpone && last.snapshot?.pods.some((pod) => isFailingOn(pod, turn.unrepaired));
+        return isReleaseAtWork && (0,running_time/* runningTime */.XX)(options) >= patienceEndsAt ? step_result.OK : last.result;
+    };
+    let result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, check);
+    if (mayPostpone && !result.ok && result.hasTimedOut)
+        result = step_result.OK;
+    recovered.clear();
+    if (result.ok && ifUnready === 'fails' && last.snapshot !== undefined) {
+        const known = { ...baseline, ...seenReady };
+        const groups = (0,finished_nodes/* groupPodsOnNodes */.Y_)(last.snapshot, nodes);
+        const due = turn.hasNewRelease ? (0,finished_nodes/* listTrials */.uO)(groups, known, node, last.snapshot) : [];
+        if (step.turn !== undefined)
+            Object.assign(seenReady, (0,finished_nodes/* countReadyOnNodes */.BH)(groups, known));
+        if (Object.keys(known).length > 0 && due.some((each) => !trials.has(each)))
+            result = await holdTrial(check, options);
+        for (const each of result.ok ? due : [])
+            trials.add(each);
+        for (const [key, count] of Object.entries(result.ok ? (baseline ?? {}) : {}))
+            if (turn.unrepaired.length > 0 || (0,pods_baseline/* isSystemDeployment */.zy)(key))
+                recovered.set(key, count);
+    }
+    if (!result.ok && last.failedPods)
+        await storeBaseline(servers, node, { ...baseline, ...last.failedPods });
+    const isRestartFinished = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
+    if (!baseline || !isRestartFinished || takenOut === 'this')
+        return result;
+    const removed = await (0,api_outage/* despiteOutage */.E1)(options, () => storeBaseline(servers, node, null));
+    return removed.ok ? result : removed;
+}
+const isFailingOn = (pod, nodes) => nodes.includes(pod.node) && (0,pods_workloads/* isActivePod */.OV)(pod) && !pod.ready;
+async function holdTrial(check, options) {
+    let [steadySeconds, lastFailure] = [-TRIAL_POLL_SECONDS, step_result.OK];
+    const checkSteady = async () => {
+        const result = await check();
+        steadySeconds = result.ok ? steadySeconds + TRIAL_POLL_SECONDS : -TRIAL_POLL_SECONDS;
+        if (steadySeconds >= TRIAL_SECONDS)
+            return step_result.OK;
+        if (result.ok)
+            options.progress('Watching the pods on the new release for a minute.');
+        else
+            lastFailure = result;
+        return lastFailure.ok ? (0,step_result/* failed */.g)('The pods have not been ready for a minute yet') : lastFailure;
+    };
+    return (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, checkSteady, () => TRIAL_POLL_SECONDS);
+}
+async function checkWorkloads(servers, node, { ifUnready, acceptsStranded, takenOut, staysCordoned, turn = NO_TURN }, baseline, { seenReady, progress }) {
+    const read = await readPods(servers);
+    if (read.kind === 'unknown')
+        return { result: (0,step_result/* failed */.g)(`Could not list the pods: ${read.why}`) };
+    const snapshot = read.value;
+    const wait = {
+        ...snapshot,
+        node,
+        skipsPodsNotAdmitted: acceptsStranded ?? ifUnready === 'warns',
+        skipsRejected: takenOut !== undefined,
+        staysCordoned: staysCordoned ?? takenOut === 'this',
+        unrepaired: turn.unrepaired,
+    };
+    const workloads = await readDesiredReplicas(servers, (0,pods_baseline/* findShortfalls */.yP)(baseline, node, snapshot));
+    const unready = workloads.flatMap(([workload, desired]) => {
+        if (desired.kind === 'unknown')
+            return `${workload.key} (it could not be read: ${desired.why})`;
+        return (0,pods_baseline/* describeShortfall */.Po)(workload, desired.value, wait) ?? [];
+    });
+    const seen = ifUnready === 'fails' ? { ...baseline, ...seenReady } : {};
+    const failedPods = (0,finished_nodes/* findFailedPods */.pt)(snapshot, turn.finished, seen);
+    unready.push(...failedPods.map(({ description }) => description));
+    if (unready.length === 0)
+        return { result: step_result.OK, snapshot };
+    progress(`Waiting for ${(0,pods_workloads/* listObjects */.L)(unready)}.`);
+    const result = (0,step_result/* failed */.g)(`These workloads are less ready than before ${node} was changed: ${(0,pods_workloads/* listObjects */.L)(unready)}`);
+    if (failedPods.length === 0)
+        return { result, snapshot };
+    return { result, snapshot, failedPods: Object.fromEntries(failedPods.map(({ key, before }) => [key, before])) };
+}
+
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/execute-step.js
 
 
@@ -45046,7 +45369,7 @@ function createClusterApi(connect, options) {
     const watches = new Watches(options);
     let lock = null;
     const kubectlOf = (host) => guardWrites(connect(host), async () => lock?.confirmAfterSleep() ?? step_result.OK);
-    const stepOptions = { ...options, recovered: new Map() };
+    const stepOptions = { ...options, recovered: new Map(), seenReady: {}, trials: new Set() };
     const serversOf = (hosts) => new Servers(() => hosts.map(kubectlOf));
     return {
         observe: (server, topics) => observeServer(kubectlOf(server), topics),
@@ -45136,7 +45459,7 @@ async function withClients(context, work) {
     checkConnections(context);
     const { settings, event, io } = context;
     const { timeAsleep, stop } = (0,running_time/* watchForSleep */.Gn)(Date.now);
-    const waiting = { clock: Date.now, timeAsleep, sleep: (0,wait/* realSleep */.u)(io.signal), signal: io.signal };
+    const waiting = { clock: Date.now, timeAsleep, sleep: (0,wait/* realSleep */.uk)(io.signal), signal: io.signal };
     const hosts = openHosts(context, waiting);
     const allowSleep = (0,command_properties/* changesHosts */.HL)(event.mode) && !settings.dryRun ? keepAwake() : null;
     try {
@@ -46421,7 +46744,7 @@ async function findRiskOfRecording(context) {
 }
 
 // EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 123 modules
-var clients = __webpack_require__(58806);
+var clients = __webpack_require__(79574);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -46871,7 +47194,7 @@ async function readClusterLists(evidence, { cluster, sleep }) {
         }
         return null;
     };
-    return (0,wait/* waitFor */.f)(read, { ...LIST_READS, sleep });
+    return (0,wait/* waitFor */.fm)(read, { ...LIST_READS, sleep });
 }
 function checkNodeDeletion(evidence, { nodes }) {
     const { entry, node } = evidence;
@@ -47574,6 +47897,8 @@ function mayRecordNewBackup(facts) {
     return isRestart || (0,way_back/* canGoBackFromNow */.uu)(facts);
 }
 
+// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
+var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/state/volumes.js
 var volumes = __webpack_require__(13890);
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/certificate-names.js + 1 modules
@@ -47670,8 +47995,6 @@ async function storeMaintenance(planned, host, { facts, clients, backups }, hist
     return result.ok ? step_result.OK : (0,step_result/* failed */.g)(`Could not write the ConfigMap kube-system/fleet-role: ${result.reason}`);
 }
 
-// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
-var progress = __webpack_require__(32491);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/restart/runner-steps.js
 
 
@@ -47702,7 +48025,7 @@ async function awaitDeadline(deadline, context) {
     const { clock, sleep } = context.clients;
     const signal = createInterruptSignal(context);
     const hasPassed = async () => clock() >= deadline;
-    await (0,wait/* waitFor */.f)(hasPassed, { sleep, signal, pauseSeconds: DEADLINE_POLL_SECONDS, until: Boolean });
+    await (0,wait/* waitFor */.fm)(hasPassed, { sleep, signal, pauseSeconds: DEADLINE_POLL_SECONDS, until: Boolean });
     context.observations.clear();
     return signal.aborted ? (0,step_result/* failed */.g)('The run was cancelled, or lost the cluster lock, while waiting.') : step_result.OK;
 }
@@ -47753,6 +48076,7 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
+
 async function executeStep(step, context) {
     const host = context.facts.host(step.host);
     if (host === undefined)
@@ -47768,7 +48092,7 @@ async function executeStep(step, context) {
         const startedAt = clock();
         const result = await dispatch(withDeadline, host, context);
         debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
-        return result.ok ? result : { ...result, reason: stagingError ?? result.reason };
+        return result.ok || stagingError === null ? result : { ...result, reason: `${stagingError} ${result.reason}` };
     });
 }
 async function stageReplacement(step, { host }, { clients }) {
@@ -47865,7 +48189,8 @@ async function executeThroughApi(step, host, context) {
         await clients.hosts.observe(host.host);
     const through = apiServersFor(facts, step.host);
     const watched = watchedServers(facts, step).map((server) => server.host);
-    const result = await clients.cluster.executeStep(through, step, host.host.nodeName, watched);
+    const turn = step.action === 'await-workloads' && (0,progress/* describeTurn */.FX)(facts, host);
+    const result = await clients.cluster.executeStep(through, turn ? { ...step, turn } : step, host.host.nodeName, watched);
     if (step.action === 'drain')
         context.notes.push(...describePods(step, result));
     if (result.ok || !result.hasTimedOut)
@@ -48147,7 +48472,7 @@ async function replaceRestoredRecord(facts, cluster) {
 
 const COMPARISONS = { attempts: 4, pauseSeconds: 2 };
 async function verifyReplication(servers, { cluster, sleep }) {
-    return (0,wait/* waitFor */.f)(() => compareRevisions(servers, cluster), { ...COMPARISONS, sleep, until: ({ ok }) => ok });
+    return (0,wait/* waitFor */.fm)(() => compareRevisions(servers, cluster), { ...COMPARISONS, sleep, until: ({ ok }) => ok });
 }
 async function compareRevisions(servers, cluster) {
     const reads = await Promise.all(servers.map((server) => cluster.lockState([server])));
@@ -48223,7 +48548,8 @@ async function recordHaltedUpgrade(run, upgrade) {
         return;
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
-    const failedLater = record?.active === null && (0,progress/* findFailedNode */.zu)(facts) ? record.target : null;
+    const hasFailedPods = run.outcome.failures.some((each) => each.kind === 'step' && each.step.action === 'await-workloads' && record?.finished.includes(each.step.host));
+    const failedLater = record && (hasFailedPods || (record.active === null && (0,progress/* findFailedNode */.zu)(facts))) ? record.target : null;
     const failed = failedInRepair ?? failedLater;
     if (failed === null || !(await lock.verifyOrAbort()).ok)
         return;
@@ -49215,6 +49541,8 @@ var stale_commit = __webpack_require__(2031);
 var plan_inputs = __webpack_require__(52394);
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/possible-restarts.js
 var possible_restarts = __webpack_require__(81042);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
+var bad_release = __webpack_require__(40488);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(51549);
 // EXTERNAL MODULE: ./lib/engine/reconcile/lost-hosts/replacements.js
@@ -49222,6 +49550,7 @@ var replacements = __webpack_require__(41397);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/exit-lines.js
 var exit_lines = __webpack_require__(85330);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/drift/check-drift.js
+
 
 
 
@@ -49251,6 +49580,11 @@ async function checkDrift(first, history, clients) {
     plan = { ...plan, notes: [...(0,drift/* buildDriftNotes */.jq)(factsAtHead, intent.head, editedHosts), ...plan.notes] };
     if (clients === undefined)
         return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
+    const hasSuspects = (0,bad_release/* listSuspectHosts */.v)(factsAtHead).length > 0 && facts.members.isApiUp;
+    const workloads = hasSuspects ? await clients.cluster.observeWorkloads(facts.members.apiServers) : null;
+    const badRelease = (0,bad_release/* badReleaseNotes */.q)(factsAtHead, workloads);
+    if (badRelease.length > 0)
+        plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
     const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
     const { state } = apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply);
     const situation = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state)).situation;
@@ -49335,7 +49669,7 @@ async function confirmDrift(first, options) {
         }
         return false;
     };
-    await (0,wait/* waitFor */.f)(tryToObserveUnlocked, { sleep, signal, pauseSeconds: cluster_lock/* LOCK_POLL_SECONDS */.OO, until: Boolean });
+    await (0,wait/* waitFor */.fm)(tryToObserveUnlocked, { sleep, signal, pauseSeconds: cluster_lock/* LOCK_POLL_SECONDS */.OO, until: Boolean });
     return observation;
 }
 class LockWatch {
@@ -49989,7 +50323,7 @@ async function probeEtcd(host, attempts, { hosts, clock, sleep }) {
         return probe.kind === 'known' ? probe.value.etcd : probe;
     };
     const until = (health) => (0,known/* valueOr */.dd)(health, 'unhealthy') !== 'unhealthy';
-    return (0,wait/* waitFor */.f)(read, { sleep, attempts, pauseSeconds: QUORUM_POLL_SECONDS, until });
+    return (0,wait/* waitFor */.fm)(read, { sleep, attempts, pauseSeconds: QUORUM_POLL_SECONDS, until });
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/commands/recover.js
@@ -50407,7 +50741,7 @@ async function awaitBoot(host, clients, limitSeconds) {
         }
         return (0,running_time/* runningTime */.XX)(clients) >= deadline;
     };
-    await (0,wait/* waitFor */.f)(isOver, { ...clients, pauseSeconds: BOOT_POLL_SECONDS, until: Boolean });
+    await (0,wait/* waitFor */.fm)(isOver, { ...clients, pauseSeconds: BOOT_POLL_SECONDS, until: Boolean });
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/commands/uncordon.js
@@ -51339,7 +51673,7 @@ class Progress {
 /* harmony import */ var _core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81042);
 /* harmony import */ var _engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10431);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58806);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79574);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87959);
 
 
@@ -52036,7 +52370,7 @@ async function observeEndpoints(desired, observed, hosts, sleep) {
             const origins = attempt === 1 ? users : users.slice(0, 1);
             return probeUrl(facts, origins, url, hosts);
         };
-        probes.set(url, await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .f)(probe, retries));
+        probes.set(url, await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .fm)(probe, retries));
     }));
     return probes;
 }
@@ -52102,7 +52436,7 @@ async function reachBeforeWriting(facts, step, clients) {
         return _core_operations_step_result_js__WEBPACK_IMPORTED_MODULE_2__.OK;
     if (recovery !== undefined || rollsBack !== undefined || ignorePreflight?.includes('ports'))
         return _core_operations_step_result_js__WEBPACK_IMPORTED_MODULE_2__.OK;
-    const problem = await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .f)(() => findProblem(facts, written, clients), {
+    const problem = await (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_0__/* .waitFor */ .fm)(() => findProblem(facts, written, clients), {
         ...NEW_URL_PROBES,
         sleep: clients.sleep,
         until: (found) => found === null,
@@ -52375,7 +52709,7 @@ async function observeUntilStable(host, { hosts, sleep, signal, onWait }) {
             onWait?.(`k3s has crashed lately on ${host.name}. Checking that it keeps running.`);
         return observed;
     };
-    return (0,wait/* waitFor */.f)(look, { ...PROBATION, sleep, signal, until: (last) => !isOnProbation(last) });
+    return (0,wait/* waitFor */.fm)(look, { ...PROBATION, sleep, signal, until: (last) => !isOnProbation(last) });
 }
 function isOnProbation(observed) {
     const services = observed.kind === 'reached' ? (0,known/* valueOr */.dd)(observed.services, null) : null;
@@ -53242,7 +53576,7 @@ function checkRunners({ workloads, node, isDrained, runnerPods, evictedPods }) {
     if (workloads.runners.kind === 'invalid') {
         const evidence = `Kubernetes rejects ${selector}: ${workloads.runners.why}.`;
         const fix = `Set ${selector} to a label selector as for "kubectl get pods -l", such as app=runner.`;
-        return [{ status: isDrained ? 'failure' : 'warning', evidence, fix }];
+        return [{ status: isDrained ? 'failure' : 'warning', evidence, fix, isMandatory: true }];
     }
     if (workloads.runners.kind === 'unknown')
         return reportUnread('runner pods', workloads.runners, { isRequired: isDrained });
@@ -53287,7 +53621,10 @@ var node_operations = __webpack_require__(4335);
 var preflight_scope = __webpack_require__(38500);
 // EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
 var k3s_version = __webpack_require__(3126);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/faults.js
+var faults = __webpack_require__(74053);
 ;// CONCATENATED MODULE: ./lib/core/preflight/starts.js
+
 
 
 
@@ -53304,7 +53641,11 @@ function checkInspections(starts) {
     });
 }
 function requireRelease({ version }, result) {
-    return version === undefined ? result : { ...result, bindsRepair: true };
+    return version === undefined ? result : { ...result, bindsRepair: true, isMandatory: true };
+}
+function protectDatastore(host, version, result) {
+    const fault = result.status === 'failure' ? (0,faults/* explainNeedOfRestore */.bD)(host, version) : null;
+    return fault === null ? result : { ...result, fix: `${fault} ${result.fix}`, isMandatory: true };
 }
 function chooseMainCheck({ restartsUnit, version }) {
     if (!restartsUnit)
@@ -53357,7 +53698,8 @@ function checkImageVersion(scope, { host, role, version }, image, probes) {
     if (wanted) {
         if (!(0,k3s_version/* versionsDiffer */.Oi)(installed, wanted))
             return result('pass', [host.name], `${label} has k3s ${installed}.`);
-        return result('failure', [host.name], `${label} has k3s ${installed}, not ${wanted}.`, fix);
+        const failure = result('failure', [host.name], `${label} has k3s ${installed}, not ${wanted}.`, fix);
+        return protectDatastore(host, installed, failure);
     }
     const maxLag = role === 'agent' ? MAX_KUBELET_SKEW : 0;
     return (0,hosts/* compareWithServers */.W6)(scope, probes, { name: host.name, label, installed, maxLag, fix });
@@ -53548,13 +53890,13 @@ function checkSameVersion(scope, host, { path, installed }, probes) {
     }
     const evidence = `${label} is k3s ${installed.value}, but the node runs ${node?.version}, ` +
         'so a restart would change its version.';
-    return [result('failure', [name], evidence, fix)];
+    return [protectDatastore(host, installed.value, result('failure', [name], evidence, fix))];
 }
 function checkTarget(scope, host, version, { obstacle, staleArchives }) {
     const { name } = host;
     const result = (0,check/* createResultBuilder */.Vt)('binary');
     if (obstacle !== null) {
-        const place = obstacle.kind === 'release' || obstacle.kind === 'download' ? '' : ` on ${name}`;
+        const place = ['release', 'download', 'outage'].includes(obstacle.kind) ? '' : ` on ${name}`;
         const evidence = `k3s ${version} cannot be installed${place}: ${obstacle.why}.`;
         return [requireRelease({ version }, result('failure', [name], evidence, describeFix(scope, host, obstacle)))];
     }
@@ -53586,6 +53928,8 @@ function describeFix({ facts }, { host }, { kind }) {
                 `${(0,manual/* manualLink */.RV)('docs/reference/playbooks.md#the-command')}.`);
         case 'download':
             return 'Run this again. If a mirror fails in the same way, copy the release to it again.';
+        case 'outage':
+            return 'That server has been down or unreachable for a minute. Run this again once it answers.';
         case 'release':
             return `Check ${host.k3sVersion?.variable} and the ${(0,option_names/* optionNamed */.b7)('k3s-mirror')}, then run this again.`;
         case 'pin':
@@ -53795,12 +54139,17 @@ var assess = __webpack_require__(10431);
 var certificate_names = __webpack_require__(84146);
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/reachability.js
 var reachability = __webpack_require__(21928);
+// EXTERNAL MODULE: ./lib/adapters/os/wait.js
+var wait = __webpack_require__(95070);
 // EXTERNAL MODULE: ./lib/engine/reconcile/clients.js
 var reconcile_clients = __webpack_require__(25417);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/preflight/probes.js
 
 
 
+
+
+const REGISTRY_OUTAGE = /\b50[0234] [A-Z]|(?:i\/o|handshake) timeout|Client\.Timeout|connection reset/;
 async function probeHosts(scope, routes, clients) {
     const writtenTo = scope.facts.hosts.filter((host) => scope.has(host, 'prepare-service', 'snapshot'));
     const hosts = new Set([...scope.servers, ...scope.joining, ...writtenTo, ...(0,known_issues/* listHostsLosingCgroupV1 */.F9)(scope)]);
@@ -53831,7 +54180,11 @@ async function inspectStarts(scope, clients, { builds }) {
             const template = step.action === 'prepare-service' ? scope.findTemplateHost(step) : null;
             const version = step.action === 'restart-service' ? step.version : undefined;
             const versions = version === undefined ? serverVersions : [version];
-            const evidence = await clients.hosts.inspectStart(host.host, { step, versions, builds, progress }, template);
+            const request = { step, versions, builds, progress };
+            const evidence = await (0,wait/* waitFor */.fm)(() => clients.hosts.inspectStart(host.host, request, template), {
+                ...(0,wait/* retryForAMinute */.vq)(clients),
+                until: (found) => !REGISTRY_OUTAGE.test((0,known/* valueOr */.dd)(found, null)?.image?.error ?? ''),
+            });
             const restartsUnit = host.runsUnderSystemd && step.action !== 'prepare-service';
             starts.push({ host, role: step.role, version, restartsUnit, evidence });
         }
@@ -54161,6 +54514,8 @@ var cluster_versions = __webpack_require__(53411);
 var finding = __webpack_require__(38668);
 // EXTERNAL MODULE: ./lib/core/diagnosis/views/status.js
 var views_status = __webpack_require__(63080);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
+var bad_release = __webpack_require__(40488);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(63518);
 // EXTERNAL MODULE: ./lib/core/diagnosis/advice/host-commands.js
@@ -54421,6 +54776,7 @@ function checkSnapshotAge(facts, { snapshot }, evidence) {
 
 
 
+
 function findClusterProblems(facts, readings, evidence) {
     return [
         ...checkAvailability(facts, readings, evidence),
@@ -54433,7 +54789,7 @@ function findClusterProblems(facts, readings, evidence) {
         ...checkPlaybook(facts),
         ...checkApplyRecord(facts, readings),
         ...checkAdoption(facts, readings),
-        ...checkUnfinishedMaintenance(facts),
+        ...checkUnfinishedMaintenance(facts, evidence),
         ...checkVersions(facts, evidence),
     ];
 }
@@ -54485,12 +54841,18 @@ function checkAdoption(facts, { enabled, lastApplied }) {
 function checkInactiveGuards(facts) {
     return (0,views_status/* diagnoseCluster */.lw)(facts, 'adoption');
 }
-function checkUnfinishedMaintenance(facts) {
+function checkUnfinishedMaintenance(facts, { workloads }) {
+    const badRelease = (0,bad_release/* badReleaseNotes */.q)(facts, workloads);
+    if (badRelease.length > 0)
+        return badRelease.map(fault/* errorFromNotice */.rn);
     return (0,unfinished/* maintenanceNotes */.PL)(facts).map((note) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromNotice */.rn)(note)));
 }
 function checkVersions(facts, { versions }) {
     const differences = (0,cluster_versions/* findVersionDifferences */.U)(facts, versions);
-    return differences.map((difference) => (0,fault/* warning */.$e)('version-differs', difference.hosts, (0,finding/* findingToAdvice */.hr)(difference).text));
+    return [
+        ...(0,cluster_versions/* findAgentsAhead */.$)(facts).map((found) => (0,fault/* error */.z3)('version-skew', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text)),
+        ...differences.map((found) => (0,fault/* warning */.$e)('version-differs', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text)),
+    ];
 }
 
 // EXTERNAL MODULE: ./lib/core/operations/refusal.js

@@ -7,7 +7,9 @@ import { guideRecipeInputs } from '../helpers/playbooks.js';
 import { validStatus } from '../helpers/status-schema.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import {
+  DAEMON_SETS,
   DEPLOYMENTS,
+  daemonSetBrokenBy,
   JOB,
   PODS,
   STATEFUL_SETS,
@@ -204,6 +206,37 @@ if (!real) {
     expect(await fleet.machine(crashed).run('journalctl -u k3s -o cat')).toContain(`panic: ${crashing} cannot start`);
     expect(await onAll('/usr/local/bin/k3s --version')).toEqual(Array(4).fill(expect.stringContaining(oldVersion)));
   });
+
+  stage(
+    'a merged release that breaks a DaemonSet stops at the first server, and the printed way back works',
+    async () => {
+      const harmful = revision(5);
+      mirror.publish(harmful, standInRelease(harmful));
+      await fleet.create(DAEMON_SETS, daemonSetBrokenBy('network', harmful));
+      await fleet.until('the DaemonSet is ready', async () => (await readyPods(fleet, 'network')) === 4);
+      await declare(harmful);
+      const run = await managed.dispatch({}, upgrading.inputs);
+      expect([run.exitCode, run.outputs['failure-reason']], describeRun(run)).toEqual([
+        1,
+        expect.stringContaining('DaemonSet default/network'),
+      ]);
+      expect(run.log).toContain('Watching the pods on the new release');
+      expect((await nodeStates(fleet)).filter((node) => node.version === harmful)).toHaveLength(1);
+
+      const { healthy, problems } = validStatus((await dispatch({ mode: 'status' })).outputs.status).clusters[0];
+      const advice = expect.stringContaining(`declare ${oldVersion} again`);
+      expect([healthy, problems[0]]).toMatchObject([false, { code: 'bad-release', message: advice }]);
+      await declare(oldVersion);
+      expectResult(
+        await dispatch({ mode: 'upgrade', 'ignore-preflight': 'upgrade-path', ...upgrading.inputs }),
+        'applied',
+      );
+      expectResult(await managed.dispatch({}, upgrading.inputs), 'unchanged');
+      expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version: oldVersion, cordoned: false }));
+      expect(await readyPods(fleet, 'network')).toBe(4);
+      await fleet.machine('mini-1').run('k3s kubectl delete daemonset network');
+    },
+  );
 }
 
 /**

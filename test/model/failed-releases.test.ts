@@ -37,6 +37,7 @@ describe.each([
       const { succeeded, plan } = await merge(PATCH);
       expect([succeeded, listOutOfService(world), new Set(running())]).toEqual([false, [], new Set([OLD])]);
       expect(plan.failedUpgrade).toEqual({
+        kind: 'upgrade',
         host: first,
         release: PATCH,
         restored: OLD,

@@ -15,6 +15,7 @@ export const FINISHED_JOBS = '/run/finished-jobs';
 
 export const PODS = '/api/v1/namespaces/default/pods';
 export const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
+export const DAEMON_SETS = '/apis/apps/v1/namespaces/default/daemonsets';
 export const STATEFUL_SETS = '/apis/apps/v1/namespaces/default/statefulsets';
 export const DNS_DEPLOYMENT = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
 export const DNS_PODS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app=kube-dns';
@@ -139,6 +140,15 @@ export function slowDeployment(name: string, initialDelaySeconds: number): objec
     timeoutSeconds: 30,
   };
   return { metadata: { name }, spec: { replicas: 2, ...podTemplate(name, { readinessProbe }, { affinity }) } };
+}
+
+/** Its probe fails on a node that has this release of the stand-in, so that the pod turns unready 45 seconds later. */
+export function daemonSetBrokenBy(name: string, release: string): object {
+  const exec = { command: ['/busybox', 'sh', '-c', '! /busybox grep -qF "$0" /host/k3s', release] };
+  const readinessProbe = { exec, periodSeconds: 5, failureThreshold: 9, timeoutSeconds: 30 };
+  const container = { readinessProbe, volumeMounts: [{ name: 'bin', mountPath: '/host' }] };
+  const volumes = [{ name: 'bin', hostPath: { path: '/usr/local/bin' } }];
+  return { metadata: { name }, spec: podTemplate(name, container, { volumes }) };
 }
 
 /** A StatefulSet with one pod, which appends a line to the file `starts` in its volume of the default class. */

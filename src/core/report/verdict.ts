@@ -1,4 +1,4 @@
-import { isUnapplied } from '#core/diagnosis/views/drift.js';
+import { failsDriftCheck } from '#core/diagnosis/views/drift.js';
 import { COMMANDS, changesHosts } from '#core/operations/command-properties.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import type { RunReport } from './run-report.js';
@@ -44,7 +44,7 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
   // A pull request that leaves the inventory alone may be the repair of the workflow, which a required check must admit.
   if (refusals.length > 0)
     return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
-  if (steps.length === 0) return notes.some(isUnapplied) ? 'drifted' : 'unchanged';
+  if (steps.length === 0) return notes.some(failsDriftCheck) ? 'drifted' : 'unchanged';
   if (COMMANDS[mode].report === 'drift') return 'drifted';
   if (!executesSteps(report)) return 'planned';
   // An apply that leaves steps unfinished without a refusal has failed.

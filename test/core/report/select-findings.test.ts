@@ -47,7 +47,13 @@ describe.each<[string, Partial<RunReport>]>([
     ['apply', { kind: 'restore-quorum' }],
     [
       'restart',
-      { kind: 'restart', outcome: { restarted: [], unchanged: [] }, request: { mode: 'restart' }, versions: [] },
+      {
+        kind: 'restart',
+        outcome: { restarted: [], unchanged: [] },
+        request: { mode: 'restart' },
+        versions: [],
+        previousVersions: [],
+      },
     ],
     ['recover', { kind: 'recover', snapshot: null }],
     ['purge-keys', { kind: 'purge-keys' }],

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CRASHING, putPod, READY } from '../../adapters/kubernetes/objects.js';
+import { CRASHING, putDnsDeployment, putDnsPod, putPod, READY } from '../../adapters/kubernetes/objects.js';
 import type { Job, JobOptions } from '../../docs/on-github.js';
 import { minis } from '../../docs/samples/operator.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
@@ -101,7 +101,7 @@ describe.each([
       const steps = readWayBack(apply);
       if (kind === 'a DaemonSet') {
         const [report, night] = [await status(), await owner.on.nightly(pods.options)];
-        expect([isGreen(report), readWayBack(report), readWayBack(night)]).toEqual([false, steps, steps]);
+        expect([report, night].map((job) => [isGreen(job), readWayBack(job)])).toEqual(Array(2).fill([false, steps]));
         expect(night.check.title).toContain(`k3s ${PATCH} has probably broken DaemonSet ${namespace}/network`);
       }
 
@@ -232,6 +232,31 @@ describe('after a release has broken pods on several nodes', SLOW, () => {
     expect(pods.seconds - startedAt).toBeLessThan(2 * 600);
   });
 
+  test('on Macs, the way back passes an unready pod whose budget blocks its eviction', async () => {
+    const { owner, pods } = await breakAll(true);
+    pods.keep(() => {
+      const status = owner.running()[2] === OLD ? READY : { conditions: CRASHING.conditions };
+      putPod(pods, 'api-1', { spec: { nodeName: 'mini3' }, status });
+    });
+    pods.put('poddisruptionbudgets.policy', {
+      metadata: { name: 'api', namespace: 'apps' },
+      spec: { maxUnavailable: 1, selector: { matchLabels: { app: 'api' } } },
+      status: { disruptionsAllowed: 0, expectedPods: 1, desiredHealthy: 0, currentHealthy: 0 },
+    });
+    await owner.merge(owner.declare(OLD), pods.options);
+    const back = await owner.on.manual(GO_BACK, pods.options);
+    expect([isGreen(back), owner.running()], textOf(back)).toEqual([true, Array(5).fill(OLD)]);
+  });
+
+  test('under systemd, the way back leaves a working DNS pod in place, whose replacement would not start', async () => {
+    const { owner, pods } = await breakAll(false);
+    putDnsDeployment(pods, { abc: 1 });
+    putDnsPod(pods, 'coredns-abc-1', 'mini2');
+    await owner.merge(owner.declare(OLD), pods.options);
+    const back = await owner.on.manual(GO_BACK, pods.options);
+    expect([isGreen(back), owner.running()], textOf(back)).toEqual([true, Array(5).fill(OLD)]);
+  });
+
   test('a release with a fix does not wait for them either', async () => {
     const { owner, pods, services, upgrade } = await setUp({ delay: 0 });
     services('kube-system');
@@ -269,7 +294,7 @@ describe('an agent that is a minor release ahead of the servers', SLOW, () => {
     await owner.merge(owner.addAgent(MINOR));
     if (isPinned) await owner.merge(owner.pin(MINOR, 'mini6'));
     const [status, night] = [await owner.on.manual({ mode: 'status' }), await owner.on.nightly()];
-    expect([isGreen(status), readWayBack(night)]).toEqual([false, readWayBack(status)]);
+    expect([isGreen(status), isGreen(night), readWayBack(night)]).toEqual([false, false, readWayBack(status)]);
     expect(night.check.title).toContain('does not support an agent that is newer than a server');
     await follow(owner, readWayBack(status));
     expect([owner.running(), isGreen(await owner.on.manual({ mode: 'status' }))]).toEqual([Array(6).fill(OLD), true]);

@@ -101,7 +101,7 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   if (differs && failedVoters !== null) return rateFailedVoters(failedVoters);
   if (notes.some(isUnapplied)) return rating('error', situation ? null : 'A committed change has not been applied.');
   if (differs) return rating('error');
-  const fault = notes.find(({ code }) => code === 'bad-release' || code === 'version-skew');
+  const fault = notes.find(failsDriftCheck);
   if (fault !== undefined) return rating('error', firstSentence(fault.message));
   if (situation?.kind === 'interrupted') return rating('pending');
   // A clone may merely be out of date, but a workflow has the newest commit of its branch.
@@ -166,6 +166,11 @@ function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRatin
 
 export function isUnapplied({ code }: Note): boolean {
   return code === 'not-applied';
+}
+
+/** Such a note fails a drift check although no step is due. */
+export function failsDriftCheck(note: Note): boolean {
+  return isUnapplied(note) || note.code === 'bad-release' || note.code === 'version-skew';
 }
 
 /**

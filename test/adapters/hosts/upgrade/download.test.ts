@@ -65,7 +65,7 @@ test.each<[string, RequestListener]>([
 });
 
 test.each<[RequestListener, string, number]>([
-  [status(503), 'returned HTTP 503', 3],
+  [status(503), 'returned HTTP 503', 7],
   [status(404), 'returned HTTP 404', 1],
   [status(302), 'returned HTTP 302', 1],
   [status(302, { location: 'k3s' }), 'redirects more than 20 times', 21],
@@ -77,13 +77,13 @@ test.each<[RequestListener, string, number]>([
 });
 
 test.each([
-  ['soon', [1000, 2000]],
-  ['7', [7000, 7000]],
-  ['Fri, 01 Jan 2100 00:00:00 GMT', [60_000, 60_000]],
+  ['soon', [1, 2, 4, 8, 15, 30]],
+  ['7', [7, 7, 7, 8, 15, 30]],
+  ['Fri, 01 Jan 2100 00:00:00 GMT', Array(6).fill(60)],
 ])('with Retry-After: %s, the pauses are %j', async (value, pauses) => {
   const sleep = vi.fn();
   await get((await serve(status(429, { 'retry-after': value }))).url, { sleep });
-  expect(sleep.mock.calls.flat()).toEqual(pauses);
+  expect(sleep.mock.calls.map(([milliseconds]) => milliseconds / 1000)).toEqual(pauses);
 });
 
 test('a redirect is relative to the one before it', async () => {
@@ -153,9 +153,9 @@ describe('a proxy', () => {
   test.each([
     ['', /closed/],
     ['HTTP/1.1 407 Login required\r\n\r\n', /407/],
-  ])('that answers %j is asked three times', async (answer, why) => {
+  ])('that answers %j is asked seven times', async (answer, why) => {
     const tunnels = await startProxy('HTTPS_PROXY', 'http://', (socket) => void socket.end(answer));
-    expect([await get(await serveTls(ok)), tunnels.length]).toEqual([expect.stringMatching(why), 3]);
+    expect([await get(await serveTls(ok)), tunnels.length]).toEqual([expect.stringMatching(why), 7]);
   });
 
   test('that never answers keeps no connection, which would keep the process alive', async () => {

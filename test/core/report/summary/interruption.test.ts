@@ -44,7 +44,7 @@ test.each([
   [null, 'The upgrade to v1.35.6 failed on n2.'],
 ])('an upgrade that has restored %s has one shape everywhere', (restored, headline) => {
   const report = failedRun({
-    failedUpgrade: { host: 'n2', release: 'v1.35.6', restored, choices: CHOICES },
+    failedUpgrade: { kind: 'upgrade', host: 'n2', release: 'v1.35.6', restored, choices: CHOICES },
     steps: [
       stepOf(1, 'n1', { action: 'snapshot', state: 'done' }),
       WAIT,

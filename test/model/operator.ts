@@ -365,8 +365,8 @@ class Operator {
   }
 
   async #runAndFollow(command: Command, { advice, actions, depth, isFirst }: Context): Promise<boolean> {
-    // To skip a preflight check is to accept its harm, which the operator does only on the way back from an upgrade.
-    if ('ignorePreflight' in command && advice.code !== 'maintenance-pending') return false;
+    // To skip a preflight check is to accept its harm, which the operator does only for an advised downgrade.
+    if ('ignorePreflight' in command && !['maintenance-pending', 'version-skew'].includes(advice.code)) return false;
     // The command line accepts only a declared server.
     const needsServer = command.kind === 'rejoin' || (command.kind === 'recover' && !command.abandon);
     if (needsServer && !this.#world.inventory.servers.includes(command.host)) return false;

@@ -35,7 +35,9 @@ export async function followVersionAdvice(world: World, message: string, pullsFi
   const [, installed, spare] =
     /(?:the servers|a server would) run (v\S+\d).* (?:Install the same|Pin the servers') k3s version on (\w+)/.exec(
       message,
-    ) ?? [];
+    ) ??
+    /Install k3s (v\S+) on (\w+)/.exec(message) ??
+    [];
   if (spare !== undefined) {
     const name = machineAt(state, spare);
     world.story.push(`install ${installed} on ${name}`);

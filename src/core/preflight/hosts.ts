@@ -1,5 +1,5 @@
 import { wrongClock } from '#core/diagnosis/cluster/clocks.js';
-import { parseK3sVersion } from '#core/fleet/k3s-version.js';
+import { oldestOf, parseK3sVersion } from '#core/fleet/k3s-version.js';
 import { haveDifferentEtcdMinors } from '#core/fleet/upgrade/upgrade-path.js';
 import type { Step } from '#core/operations/step.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -108,7 +108,8 @@ export function checkVersionSkew(
       const { name } = host;
       const installed = measured(probes, name, ({ version }) => version);
       if (installed.kind === 'unknown') return notMeasured('version-skew', host, 'k3s version', installed.why);
-      const fix = adviseOnOtherRelease(scope.facts, host, installed.value);
+      const oldest = oldestOf(listReferenceServers(scope).map(({ nodeVersion }) => nodeVersion));
+      const fix = adviseOnOtherRelease(host, installed.value, oldest);
       return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
 }

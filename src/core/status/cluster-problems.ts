@@ -12,7 +12,15 @@ import type { Facts } from '#core/state/facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
 import { checkAvailability } from './availability.js';
 import { checkDatabase, checkServers, checkSnapshotAge } from './datastore-problems.js';
-import { asWarning, error, errorFromInventory, errorFromNotice, type Fault, warning } from './fault.js';
+import {
+  asWarning,
+  error,
+  errorFromAdvice,
+  errorFromInventory,
+  errorFromNotice,
+  type Fault,
+  warning,
+} from './fault.js';
 import type { ClusterReadings } from './status-json.js';
 
 /**
@@ -117,7 +125,7 @@ function checkUnfinishedMaintenance(facts: Facts, { workloads }: StatusEvidence)
 function checkVersions(facts: Facts, { versions }: StatusEvidence): readonly Fault[] {
   const differences = findVersionDifferences(facts, versions);
   return [
-    ...findAgentsAhead(facts).map((found) => error('version-skew', found.hosts, findingToAdvice(found).text)),
+    ...findAgentsAhead(facts).map((found) => errorFromAdvice('version-skew', found.hosts, findingToAdvice(found))),
     ...differences.map((found) => warning('version-differs', found.hosts, findingToAdvice(found).text)),
   ];
 }

@@ -304,8 +304,8 @@ describe('an agent that is a minor release ahead of the servers', SLOW, () => {
     const owner = await upgradingOwner({ macs: false });
     await owner.merge(owner.addAgent(MINOR));
     await owner.merge(owner.declare(MINOR), failing('snapshot', 'mini2'));
-    expect(textOf(await owner.on.manual({ mode: 'status' }))).toMatch(/version-skew.*run the workflow \(mode: apply\)/);
-    await owner.on.manual({ mode: 'apply' });
+    expect(textOf(await owner.on.manual({ mode: 'status' }))).toMatch(/To upgrade the servers, run.*\(mode: upgrade\)/);
+    await owner.on.manual({ mode: 'upgrade' });
     expect(isGreen(await owner.on.manual({ mode: 'status' }))).toBe(true);
   });
 });

@@ -43,11 +43,12 @@ export function findVersionDifferences(
 
 const findOldestServerVersion = memoize((facts: Facts): string => oldestOf(serverVersions(facts).values()));
 
+const isNewerMinor = (one: string, other: string): boolean =>
+  (minorReleaseOf(one) ?? 0) > (minorReleaseOf(other) ?? Infinity);
+
 function isAhead(facts: Facts, host: HostFacts): boolean {
   const isAgent = host.isUp('agent') && !host.entry.leaving;
-  return (
-    isAgent && (minorReleaseOf(host.nodeVersion) ?? 0) > (minorReleaseOf(findOldestServerVersion(facts)) ?? Infinity)
-  );
+  return isAgent && isNewerMinor(host.nodeVersion, findOldestServerVersion(facts));
 }
 
 /** The agents that run a newer minor release than a server, as after a playbook has installed the latest release. */
@@ -56,15 +57,13 @@ export function findAgentsAhead(facts: Facts): readonly ClusterFinding[] {
   const agents = facts.hosts.filter((host) => isAhead(facts, host));
   return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
     const cause = `Kubernetes does not support an agent that is newer than a server, but ${listOf(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
-    const behind = facts.hosts.filter(
-      (host) => host.hasServer && minorReleaseOf(host.nodeVersion) !== minorReleaseOf(version),
-    );
-    if (behind.every((host) => minorReleaseOf(host.declaredVersion) === minorReleaseOf(version)))
-      return { ...finding(cause, describeFix(facts, behind)), hosts: namesOf(group) };
-    const undeclared = group.filter((host) => minorReleaseOf(targetVersionOf(host)) !== minorReleaseOf(oldest));
-    const [first] = undeclared;
-    const edit = first ? `declare ${spellForInventory(first.host, oldest)} for ${listOf(undeclared)}, and ` : '';
-    return { ...finding(cause, `To downgrade, ${edit}${adviseDowngradeOf(group)}`), hosts: namesOf(group) };
+    const [hosts, upgrade] = [namesOf(group), { kind: 'maintenance', mode: 'upgrade' } as const];
+    if (facts.hosts.some((host) => host.hasServer && isNewerMinor(host.declaredVersion, host.nodeVersion)))
+      return { ...finding(cause, 'To upgrade the servers, run:', upgrade), hosts };
+    const other = group.find((host) => minorReleaseOf(targetVersionOf(host)) !== minorReleaseOf(oldest));
+    const edit = other ? `declare ${spellForInventory(other.host, oldest)} for ${listOf(group)}, and ` : '';
+    const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
+    return { ...finding(cause, `To downgrade, ${edit}run:`, ...downgrades), hosts };
   });
 }
 

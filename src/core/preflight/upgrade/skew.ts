@@ -32,14 +32,15 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
   return { fix, actions: [...reverts, APPLY, upgrade] };
 }
 
-/** For a host that is to join the servers with another release than theirs, if `adviseOnSkew` has no advice. */
-export function adviseOnOtherRelease(facts: Facts, { name, host, nodeVersion }: HostFacts, installed: string): string {
-  const oldest = oldestOf(serverVersions(facts).values());
-  if (mayGoBackInPlace(installed, oldest, true))
+/** For a host that is to join servers of which the oldest runs `oldest`, if `adviseOnSkew` has no advice. */
+export function adviseOnOtherRelease(joining: HostFacts, installed: string, oldest: string): string {
+  const { name, host, nodeVersion } = joining;
+  if (mayGoBackInPlace(installed, oldest, true) && mayGoBackInPlace(oldest, installed, true))
     return `After this change, declare the newer release for every node, and run ${commandFor('upgrade')}.`;
-  if (nodeVersion !== installed) return `Install k3s ${oldest} on ${name}, and run this again.`;
+  const isAhead = joining.isUp('agent') && nodeVersion === installed && isOlderThan(oldest, installed);
+  if (!isAhead) return `Install k3s ${oldest} on ${name}, and run this again.`;
   const downgrade = { kind: 'maintenance', mode: 'upgrade', host: name, ignorePreflight: ['upgrade-path'] } as const;
-  return `Declare ${spellForInventory(host, oldest)} for ${name}, run ${quoteCommands(downgrade)}, and then run this again.`;
+  return `Declare ${spellForInventory(host, oldest)} for ${name}, and run ${quoteCommands(downgrade)} before you run this again.`;
 }
 
 function adviseCatchingUp(facts: Facts, agent: HostFacts, version: string): Fix {

@@ -4,6 +4,7 @@
 // For example, before a run stops k3s on n3, it adds its commit and n3 to the pending work. If it is killed, the next
 // run knows that it has to verify n3. If it finishes, it records its commit and clears that work.
 
+import type { Step } from '#core/operations/step.js';
 import type { StepResult } from '#core/operations/step-result.js';
 import { workAfterPartialRun, workAfterSuccess } from '#core/plan/apply/pending-work.js';
 import { isConverged } from '#core/plan/next-steps.js';
@@ -75,12 +76,11 @@ export async function recordHaltedUpgrade(run: ClusterRun, upgrade: NodeUpgrade 
   const record = currentMaintenance(facts);
   const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
   // While a node is in progress, the record itself shows the failure.
-  const hasFailedPods = run.outcome.failures.some(
-    (each) =>
-      each.kind === 'step' && each.step.action === 'await-workloads' && record?.finished.includes(each.step.host),
-  );
-  const failedLater =
-    record && (hasFailedPods || (record.active === null && findFailedNode(facts))) ? record.target : null;
+  const hasFinishedNodeFailed = record?.active === null && findFailedNode(facts) !== undefined;
+  // The pods of the finished nodes are also checked outside any node's turn, after a laptop has fallen asleep.
+  const isRecheck = ({ action, host }: Step): boolean => action === 'await-workloads' && host !== record?.active?.host;
+  const havePodsFailed = run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
+  const failedLater = hasFinishedNodeFailed || havePodsFailed ? (record?.target ?? null) : null;
   const failed = failedInRepair ?? failedLater;
   if (failed === null || !(await lock.verifyOrAbort()).ok) return;
   const haltedUpgrade = formatHalted(facts, failed);

@@ -43,8 +43,6 @@ export function planContinuation(facts: Facts, request: MaintenanceRequest, reco
   const unfinished = listUnfinishedHosts(facts, record);
   const queue = unfinished.filter((each) => !isLeftForLater(facts, each));
   const [host] = queue;
-  const recheck = unfinished[0] === host ? null : planRecheck(facts, request, record);
-  if (recheck !== null) return recheck;
   if (host === undefined) return planEnd(facts, request, record, unfinished);
 
   const waiting = awaitDeadline(facts, record);
@@ -66,13 +64,6 @@ export function planContinuation(facts: Facts, request: MaintenanceRequest, reco
   if (mayNeedSnapshot && (canGoBackFromNow(facts) || recordedWayBack(facts).backup === null))
     return runSteps(writeRecord(facts, request, host, record));
   return beginRestart(facts, buildRestart(host, request));
-}
-
-/** The run may have waited minutes for a laptop that it now skips, so it checks the finished nodes' pods again. */
-function planRecheck(facts: Facts, request: MaintenanceRequest, { finished }: MaintenanceRecord): NextSteps | null {
-  const last = facts.host(finished.at(-1) ?? '');
-  if (!last?.wasStarted || !last.isInService || last.did('await-workloads', 'record-maintenance')) return null;
-  return batch(last.name, describeReason(last, request), ...finishRestart(facts, last));
 }
 
 /** Since the upgrade began, a host may have joined with an older release, or have been given its old one back. */

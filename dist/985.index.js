@@ -4729,22 +4729,23 @@ function findVersionDifferences(facts, versions) {
     });
 }
 const findOldestServerVersion = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_11__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__/* .serverVersions */ .H)(facts).values()));
+const isNewerMinor = (one, other) => ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(one) ?? 0) > ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(other) ?? Infinity);
 function isAhead(facts, host) {
     const isAgent = host.isUp('agent') && !host.entry.leaving;
-    return (isAgent && ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.nodeVersion) ?? 0) > ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(findOldestServerVersion(facts)) ?? Infinity));
+    return isAgent && isNewerMinor(host.nodeVersion, findOldestServerVersion(facts));
 }
 function findAgentsAhead(facts) {
     const oldest = findOldestServerVersion(facts);
     const agents = facts.hosts.filter((host) => isAhead(facts, host));
     return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
         const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
-        const behind = facts.hosts.filter((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.nodeVersion) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(version));
-        if (behind.every((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.declaredVersion) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(version)))
-            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, describeFix(facts, behind)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
-        const undeclared = group.filter((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(oldest));
-        const [first] = undeclared;
-        const edit = first ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(undeclared)}, and ` : '';
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `To downgrade, ${edit}${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngradeOf */ .zF)(group)}`), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
+        const [hosts, upgrade] = [(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group), { kind: 'maintenance', mode: 'upgrade' }];
+        if (facts.hosts.some((host) => host.hasServer && isNewerMinor(host.declaredVersion, host.nodeVersion)))
+            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', upgrade), hosts };
+        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(oldest));
+        const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}, and ` : '';
+        const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...downgrades), hosts };
     });
 }
 function describeFix(facts, hosts) {
@@ -16575,6 +16576,402 @@ function isPlainAgent(host) {
 
 /***/ }),
 
+/***/ 56279:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  _$: () => (/* binding */ planApply),
+  nv: () => (/* binding */ planDrift),
+  jo: () => (/* binding */ planRejoin),
+  II: () => (/* binding */ planRollback)
+});
+
+// EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
+var end_state = __webpack_require__(70205);
+// EXTERNAL MODULE: ./lib/core/state/certificates/foreign-ca.js
+var foreign_ca = __webpack_require__(93891);
+// EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
+var state_facts = __webpack_require__(82032);
+// EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
+var absence = __webpack_require__(8345);
+// EXTERNAL MODULE: ./lib/core/plan/etcd/member-removal.js
+var member_removal = __webpack_require__(94047);
+// EXTERNAL MODULE: ./lib/core/plan/etcd/restore-quorum.js
+var restore_quorum = __webpack_require__(19444);
+// EXTERNAL MODULE: ./lib/core/plan/etcd/sqlite-migration.js
+var sqlite_migration = __webpack_require__(22917);
+// EXTERNAL MODULE: ./lib/core/plan/host-plan.js
+var host_plan = __webpack_require__(72625);
+// EXTERNAL MODULE: ./lib/core/plan/recovery/files.js
+var files = __webpack_require__(53032);
+// EXTERNAL MODULE: ./lib/core/plan/recovery/old-servers.js
+var old_servers = __webpack_require__(84171);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/repair.js
+var maintenance_repair = __webpack_require__(5118);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
+var unfinished = __webpack_require__(63518);
+// EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
+var rules_blockers = __webpack_require__(80596);
+// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
+var host_blockers = __webpack_require__(15977);
+// EXTERNAL MODULE: ./lib/core/diagnosis/host/installation.js
+var installation = __webpack_require__(83966);
+;// CONCATENATED MODULE: ./lib/core/plan/apply/fence-before-installation.js
+
+
+function planFencesBeforeInstallation(facts) {
+    if (!facts.members.isApiUp)
+        return [];
+    const steps = [];
+    for (const host of facts.hosts) {
+        if (!(0,installation/* needsGuardsBeforeInstallation */.JD)(facts, host) || !(0,installation/* canFenceBeforeInstallation */.rR)(facts, host))
+            continue;
+        const isServer = host.desiredRole === 'server';
+        const role = isServer ? 'nobody' : 'agent';
+        const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;
+        if (!host.current?.hasGuards)
+            steps.push((0,host_plan/* step */.PM)(host, { action: 'install-guards' }, why));
+        if (host.current?.roleFile !== role)
+            steps.push((0,host_plan/* step */.PM)(host, { action: 'write-role', role }, why));
+    }
+    return steps;
+}
+
+// EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
+var file_updates = __webpack_require__(70231);
+// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 6 modules
+var host_steps = __webpack_require__(70259);
+// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
+var step_properties = __webpack_require__(55538);
+// EXTERNAL MODULE: ./lib/core/state/lost-hosts/dead-voters.js
+var dead_voters = __webpack_require__(37444);
+// EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
+var node_restart = __webpack_require__(23605);
+// EXTERNAL MODULE: ./lib/core/plan/apply/agent-repairs.js
+var agent_repairs = __webpack_require__(82330);
+;// CONCATENATED MODULE: ./lib/core/plan/apply/priorities.js
+
+
+const PRIORITIES = [
+    'quorum',
+    'learner',
+    'blocks-joins',
+    'joining',
+    'drained-replacement',
+    'taken-out',
+    'interrupted',
+    'interrupted-drain',
+    'promotion',
+    'demotion',
+    'other',
+    'refused-rollout',
+    'server-rollout',
+    'agent-rollout',
+];
+function sortByPriority(facts, pending) {
+    const rank = (each) => PRIORITIES.indexOf(classify(facts, each));
+    return pending.toSorted((a, b) => rank(a) - rank(b));
+}
+function classify(facts, pending) {
+    const { host } = pending;
+    return (classifyEtcdWork(facts, host) ??
+        classifyReplacement(facts, host) ??
+        classifyInterruptedWork(facts, pending) ??
+        classifyNewWork(host));
+}
+function classifyEtcdWork(facts, host) {
+    const isDeclaredServer = host.desiredRole === 'server';
+    if (host.isStoppedVoter || (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host))
+        return 'quorum';
+    if (isDeclaredServer && host.isLearner)
+        return 'learner';
+    if (blocksJoins(host))
+        return 'blocks-joins';
+    if (isDeclaredServer && host.isUp('server') && !host.isMember)
+        return 'joining';
+    return null;
+}
+function blocksJoins(host) {
+    const isUnhealthyAndLeaving = host.needsMemberRemoval && !host.isHealthyVoter;
+    const isUnhealthyBesideAgent = host.member === 'voter' && !host.isHealthyVoter && host.isUp('agent');
+    const isUnwantedServer = host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none';
+    return isUnhealthyAndLeaving || isUnhealthyBesideAgent || isUnwantedServer;
+}
+function classifyReplacement(facts, host) {
+    const wasDrainedByThisRun = host.did('drain', 'uncordon');
+    if (host.needsJoin && host.runningRole === 'agent' && wasDrainedByThisRun)
+        return 'drained-replacement';
+    if (!host.needsMemberRemoval)
+        return null;
+    const awaitsReplacement = !host.node?.removalRequested && facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
+    if (awaitsReplacement)
+        return 'demotion';
+    return host.isTakenOut ? 'taken-out' : null;
+}
+function classifyInterruptedWork(facts, { host, next }) {
+    const isOutOfService = host.isCordonedByUs || host.hasFenceFile || (0,node_restart/* awaitsWorkloads */.EX)(facts, host);
+    if (!isOutOfService && !host.isUnverified)
+        return null;
+    if (host.pendingActivation !== null && next.refused !== null)
+        return 'refused-rollout';
+    const drainsNext = next.steps.some(({ action }) => action === 'drain');
+    if (!drainsNext)
+        return 'interrupted';
+    return isOutOfService ? 'interrupted-drain' : null;
+}
+function classifyNewWork(host) {
+    if (host.desiredRole === 'server' && !host.isMember)
+        return 'promotion';
+    if (host.needsMemberRemoval)
+        return 'demotion';
+    if (host.pendingActivation === null)
+        return 'other';
+    return host.desiredRole === 'server' ? 'server-rollout' : 'agent-rollout';
+}
+
+;// CONCATENATED MODULE: ./lib/core/plan/apply/schedule.js
+
+
+
+
+
+
+
+
+
+function schedule(facts, pending) {
+    const needsAgentRepair = ({ host }) => (0,agent_repairs/* findAgentRepairReason */.k)(facts, host) !== null;
+    const changes = pending.filter((each) => !needsAgentRepair(each));
+    const serial = changes.filter(({ host }) => mustRunSerially(facts, host));
+    const queue = sortByPriority(facts, serial);
+    const [head] = queue;
+    const joinPauses = planJoinPauses(facts, head?.host);
+    if (joinPauses.length > 0)
+        return combinePlans(facts, joinPauses);
+    const selected = changes
+        .filter((each) => each === head || !queue.includes(each))
+        .map((each) => drainReplacementFirst(facts, each, queue) ?? each);
+    const next = combinePlans(facts, selected);
+    if (next.steps.length > 0)
+        return next;
+    const repairs = scheduleRepairs(facts, pending.filter(needsAgentRepair));
+    return { steps: repairs.steps, refused: [...next.refused, ...repairs.refused] };
+}
+function mustRunSerially(facts, host) {
+    return (hasRestartToDoOrFinish(facts, host) ||
+        host.needsMemberRemoval ||
+        (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host) ||
+        isServerEnteringService(host) ||
+        isFormerServerStillChanging(host));
+}
+function hasRestartToDoOrFinish(facts, host) {
+    const awaitsRollout = host.pendingActivation !== null;
+    const isRestarting = host.node?.beforeRestart !== undefined;
+    return (0,node_restart/* awaitsWorkloads */.EX)(facts, host) || awaitsRollout || isRestarting;
+}
+function isServerEnteringService(host) {
+    if (host.desiredRole !== 'server')
+        return false;
+    const works = host.isUp('server') && host.isHealthyVoter;
+    return !works || host.isCordonedByUs;
+}
+function isFormerServerStillChanging(host) {
+    if (host.desiredRole === 'server')
+        return false;
+    if (host.isUp('server'))
+        return true;
+    const isDeclaredAgent = host.desiredRole === 'agent';
+    const runsAsDeclaredAgent = isDeclaredAgent && host.isUp('agent');
+    if (runsAsDeclaredAgent)
+        return false;
+    const hasDatastoreToSetAside = host.hasServerData && host.isFenceEnforced;
+    const hasAgentToStart = isDeclaredAgent && host.hasFenceFile && host.isCordonedByUs;
+    return hasDatastoreToSetAside || hasAgentToStart;
+}
+function planJoinPauses(facts, head) {
+    const removesUnhealthyMember = head?.needsMemberRemoval && !head.isHealthyVoter;
+    if (!removesUnhealthyMember)
+        return [];
+    const isRollback = facts.state.intent.rollsBack !== undefined;
+    if (isRollback)
+        return [];
+    return listServersTryingToJoin(facts).map((host) => ({ host, next: (0,host_plan/* proceed */.rj)((0,member_removal/* planJoinPause */.WC)(facts, host)) }));
+}
+function listServersTryingToJoin(facts) {
+    const hasMemberOfUnknownHost = !facts.members.areAllMatched;
+    return facts.hosts.filter((host) => {
+        const isUnlistedServer = host.isUp('server') && host.member === 'none';
+        const isFullyObserved = host.unknownState === null;
+        if (!isUnlistedServer || !isFullyObserved)
+            return false;
+        if (hasMemberOfUnknownHost && host.hasServerData)
+            return false;
+        return (0,host_blockers/* accessBlocker */.fo)(facts, host) === null && (0,host_blockers/* identityBlocker */.l9)(facts, host) === null;
+    });
+}
+function drainReplacementFirst(facts, selected, queue) {
+    if (selected.next.refused !== null)
+        return null;
+    const candidates = (0,dead_voters/* listPendingReplacements */.Jk)(facts, selected.host).filter(({ runningRole }) => runningRole === 'agent');
+    const replacement = queue.find(({ host }) => candidates.includes(host))?.host;
+    if (replacement === undefined || replacement.isDrained)
+        return null;
+    return { host: replacement, next: (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(replacement, replacement.drainAction)]) };
+}
+function scheduleRepairs(facts, repairs) {
+    const firstInService = repairs.find(({ host }) => host.isInService);
+    const selected = repairs.filter((each) => each === firstInService || !each.host.isInService);
+    return combinePlans(facts, selected);
+}
+function combinePlans(facts, selected) {
+    const steps = [];
+    const refused = [];
+    for (const { host, next } of selected) {
+        const refusal = next.refused ?? checkDisruption(facts, host, next.steps);
+        if (refusal === null)
+            steps.push(...next.steps);
+        else
+            refused.push(refusal);
+    }
+    const snapshot = steps.find(({ action }) => action === 'snapshot');
+    return { steps: snapshot === undefined ? steps : [snapshot], refused };
+}
+function checkDisruption(facts, host, steps) {
+    const beginsVoterRemoval = host.isHealthyVoter && steps.some(isFence);
+    const isDisruptive = beginsVoterRemoval || steps.some(step_properties/* interruptsJobs */.By);
+    return isDisruptive ? (0,host_blockers/* disruptionBlocker */.C9)(facts, host) : null;
+}
+function isFence(each) {
+    return each.action === 'write-role' && each.role === 'nobody';
+}
+
+;// CONCATENATED MODULE: ./lib/core/plan/apply/apply-and-rejoin.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function planApply(facts, hosts) {
+    const first = planWholeCluster(facts);
+    if (first !== null)
+        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, first) ?? first;
+    const repair = (0,maintenance_repair/* planRepairOfFailedNode */.dr)(facts);
+    if (repair !== null)
+        return repair;
+    const leftDown = (0,absence/* listServersLeftDown */.AW)(facts);
+    if (leftDown.length === 0)
+        return conclude(facts, hosts, planHosts(facts, hosts), hosts);
+    const intent = { ...facts.state.intent, skipsRollout: true };
+    const withoutRollout = new state_facts/* Facts */.A({ ...facts.state, intent }, facts.rules);
+    const others = hosts
+        .filter((host) => !leftDown.includes(host))
+        .flatMap(({ name }) => withoutRollout.host(name) ?? []);
+    return conclude(withoutRollout, others, planHosts(withoutRollout, others), others);
+}
+function planRejoin(facts, hosts, target) {
+    const first = planWholeCluster(facts);
+    if (first !== null)
+        return first;
+    const premature = (0,unfinished/* checkRejoinAfterUpgrade */.ik)(facts, facts.host(target ?? ''));
+    if (premature.length > 0)
+        return (0,host_plan/* stop */.ds)(premature);
+    const isMisledAgent = (host) => host.desiredRole === 'agent' && host.runningRole === 'agent' && ((0,foreign_ca/* trustsForeignCa */.O)(facts, host) || host.wasStarted);
+    const isTargeted = (host) => host.name === target || isMisledAgent(host);
+    const isVerifiedVoter = (host) => host.member === 'voter' && !(host.needsMemberRemoval && host.isHealthyVoter);
+    const verified = hosts.filter((host) => isTargeted(host) || isVerifiedVoter(host));
+    return conclude(facts, hosts, planHosts(facts, hosts, isTargeted), verified);
+}
+function planRollback(facts, hosts, names) {
+    return planBlocked(facts) ?? planHosts(facts, hosts, ({ name }) => names.includes(name));
+}
+function planDrift(facts, hosts) {
+    const first = planWholeCluster(facts);
+    if (first !== null)
+        return first;
+    const next = planHosts(facts, hosts);
+    if (next.steps.length > 0 || !facts.state.observed.isLive)
+        return next;
+    const refusedHosts = new Set(next.refused.flatMap((refusal) => refusal.hosts));
+    const others = hosts.filter(({ name }) => !refusedHosts.has(name));
+    return (0,host_plan/* stop */.ds)([...next.refused, ...(0,end_state/* checkEndState */.$j)(facts, others)]);
+}
+function planWholeCluster(facts) {
+    const shutdown = (0,old_servers/* planSuperseded */.a)(facts);
+    if (shutdown.length > 0)
+        return (0,host_plan/* runSteps */.rl)(shutdown);
+    const blocked = planBlocked(facts);
+    if (blocked !== null)
+        return blocked;
+    const fences = planFencesBeforeInstallation(facts);
+    return fences.length > 0 ? (0,host_plan/* runSteps */.rl)(fences) : null;
+}
+const OUTAGE_CODES = ['no-majority', 'unreachable', 'obstacle'];
+function planBlocked(facts) {
+    const blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
+    if (blockers.length > 0) {
+        const isOutage = blockers.every(({ code }) => OUTAGE_CODES.includes(code));
+        return { steps: isOutage ? (0,restore_quorum/* restoreQuorum */.s)(facts) : [], refused: blockers };
+    }
+    return facts.members.isApiUp ? null : (0,host_plan/* stop */.ds)((0,rules_blockers/* checkClusterExists */.xf)(facts));
+}
+function conclude(facts, hosts, next, verified) {
+    if (next.steps.length > 0 || !facts.state.observed.isLive)
+        return next;
+    if (next.refused.length === 0)
+        return (0,host_plan/* stop */.ds)((0,end_state/* checkEndState */.$j)(facts, verified));
+    const unblocked = hosts.filter((host) => (0,host_blockers/* hostBlocker */.vy)(facts, host) === null);
+    return { steps: unblocked.flatMap(member_removal/* planUnfencing */.N4), refused: next.refused };
+}
+function planHosts(facts, contacted, isTargeted = (_) => true) {
+    const hosts = contacted.filter((host) => !(0,absence/* isDeferred */.uF)(facts, host));
+    const targeted = hosts.filter(isTargeted);
+    const blockers = new Map();
+    for (const host of targeted) {
+        const blocker = (0,host_blockers/* hostBlocker */.vy)(facts, host);
+        if (blocker !== null)
+            blockers.set(host.name, blocker);
+    }
+    const canChange = (host) => host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval;
+    const isBlocked = (host) => isTargeted(host) ? blockers.has(host.name) : (0,host_blockers/* accessBlocker */.fo)(facts, host) !== null;
+    const unblocked = hosts.filter((host) => !isBlocked(host) && canChange(host));
+    const files = planAllFileUpdates(facts, unblocked, targeted);
+    if (files.length > 0)
+        return { steps: files, refused: [...blockers.values()] };
+    const canPromote = unblocked.some((host) => host.desiredRole === 'server' && !host.isOnSqlite);
+    const pending = unblocked
+        .filter((host) => isTargeted(host) && (canPromote || !(0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host)))
+        .map((host) => ({ host, next: (0,host_steps/* planHost */.A)(facts, host) }))
+        .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
+    const { steps, refused } = schedule(facts, pending);
+    return { steps, refused: [...blockers.values(), ...refused] };
+}
+function planAllFileUpdates(facts, hosts, targeted) {
+    if (facts.state.intent.rollsBack === undefined) {
+        return hosts.flatMap((host) => [...(0,file_updates/* planFileUpdates */.Y)(facts, host), ...(0,files/* planRecoveryFiles */.Ux)(facts, host)]);
+    }
+    const dependents = targeted.filter((host) => host.isMember).flatMap((host) => facts.joinUrls.joiningThrough(host));
+    const needed = [...targeted, ...dependents];
+    return hosts.filter((host) => needed.includes(host)).flatMap((host) => (0,file_updates/* planFileUpdates */.Y)(facts, host));
+}
+
+
+/***/ }),
+
 /***/ 91221:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -18348,8 +18745,8 @@ function assumeServiceState(role, runningRole, declaredRole) {
 var plan_next_apply = __webpack_require__(92278);
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/possible-restarts.js
 var possible_restarts = __webpack_require__(81042);
-// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 11 modules
-var next_steps = __webpack_require__(60966);
+// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
+var next_steps = __webpack_require__(46284);
 // EXTERNAL MODULE: ./lib/core/plan/notes/join-urls.js
 var join_urls = __webpack_require__(79536);
 // EXTERNAL MODULE: ./lib/core/diagnosis/lost-hosts/failed-voters.js
@@ -19314,7 +19711,7 @@ function mayBeUpgraded(facts, host, mayRepair) {
 
 /***/ }),
 
-/***/ 60966:
+/***/ 46284:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -19332,529 +19729,24 @@ var desired = __webpack_require__(6811);
 var state_facts = __webpack_require__(82032);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
-// EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
-var end_state = __webpack_require__(70205);
-// EXTERNAL MODULE: ./lib/core/state/certificates/foreign-ca.js
-var foreign_ca = __webpack_require__(93891);
-// EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
-var absence = __webpack_require__(8345);
-// EXTERNAL MODULE: ./lib/core/plan/etcd/member-removal.js
-var member_removal = __webpack_require__(94047);
-// EXTERNAL MODULE: ./lib/core/plan/etcd/restore-quorum.js
-var restore_quorum = __webpack_require__(19444);
-// EXTERNAL MODULE: ./lib/core/plan/etcd/sqlite-migration.js
-var sqlite_migration = __webpack_require__(22917);
-// EXTERNAL MODULE: ./lib/core/plan/host-plan.js
-var host_plan = __webpack_require__(72625);
-// EXTERNAL MODULE: ./lib/core/plan/recovery/files.js
-var files = __webpack_require__(53032);
-// EXTERNAL MODULE: ./lib/core/plan/recovery/old-servers.js
-var old_servers = __webpack_require__(84171);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/repair.js
-var maintenance_repair = __webpack_require__(5118);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
-var maintenance_unfinished = __webpack_require__(63518);
-// EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
-var rules_blockers = __webpack_require__(80596);
-// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
-var host_blockers = __webpack_require__(15977);
-// EXTERNAL MODULE: ./lib/core/diagnosis/host/installation.js
-var installation = __webpack_require__(83966);
-;// CONCATENATED MODULE: ./lib/core/plan/apply/fence-before-installation.js
-
-
-function planFencesBeforeInstallation(facts) {
-    if (!facts.members.isApiUp)
-        return [];
-    const steps = [];
-    for (const host of facts.hosts) {
-        if (!(0,installation/* needsGuardsBeforeInstallation */.JD)(facts, host) || !(0,installation/* canFenceBeforeInstallation */.rR)(facts, host))
-            continue;
-        const isServer = host.desiredRole === 'server';
-        const role = isServer ? 'nobody' : 'agent';
-        const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;
-        if (!host.current?.hasGuards)
-            steps.push((0,host_plan/* step */.PM)(host, { action: 'install-guards' }, why));
-        if (host.current?.roleFile !== role)
-            steps.push((0,host_plan/* step */.PM)(host, { action: 'write-role', role }, why));
-    }
-    return steps;
-}
-
-// EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
-var file_updates = __webpack_require__(70231);
-// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 6 modules
-var host_steps = __webpack_require__(70259);
-// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
-var step_properties = __webpack_require__(55538);
-// EXTERNAL MODULE: ./lib/core/state/lost-hosts/dead-voters.js
-var dead_voters = __webpack_require__(37444);
-// EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
-var node_restart = __webpack_require__(23605);
-// EXTERNAL MODULE: ./lib/core/plan/apply/agent-repairs.js
-var agent_repairs = __webpack_require__(82330);
-;// CONCATENATED MODULE: ./lib/core/plan/apply/priorities.js
-
-
-const PRIORITIES = [
-    'quorum',
-    'learner',
-    'blocks-joins',
-    'joining',
-    'drained-replacement',
-    'taken-out',
-    'interrupted',
-    'interrupted-drain',
-    'promotion',
-    'demotion',
-    'other',
-    'refused-rollout',
-    'server-rollout',
-    'agent-rollout',
-];
-function sortByPriority(facts, pending) {
-    const rank = (each) => PRIORITIES.indexOf(classify(facts, each));
-    return pending.toSorted((a, b) => rank(a) - rank(b));
-}
-function classify(facts, pending) {
-    const { host } = pending;
-    return (classifyEtcdWork(facts, host) ??
-        classifyReplacement(facts, host) ??
-        classifyInterruptedWork(facts, pending) ??
-        classifyNewWork(host));
-}
-function classifyEtcdWork(facts, host) {
-    const isDeclaredServer = host.desiredRole === 'server';
-    if (host.isStoppedVoter || (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host))
-        return 'quorum';
-    if (isDeclaredServer && host.isLearner)
-        return 'learner';
-    if (blocksJoins(host))
-        return 'blocks-joins';
-    if (isDeclaredServer && host.isUp('server') && !host.isMember)
-        return 'joining';
-    return null;
-}
-function blocksJoins(host) {
-    const isUnhealthyAndLeaving = host.needsMemberRemoval && !host.isHealthyVoter;
-    const isUnhealthyBesideAgent = host.member === 'voter' && !host.isHealthyVoter && host.isUp('agent');
-    const isUnwantedServer = host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none';
-    return isUnhealthyAndLeaving || isUnhealthyBesideAgent || isUnwantedServer;
-}
-function classifyReplacement(facts, host) {
-    const wasDrainedByThisRun = host.did('drain', 'uncordon');
-    if (host.needsJoin && host.runningRole === 'agent' && wasDrainedByThisRun)
-        return 'drained-replacement';
-    if (!host.needsMemberRemoval)
-        return null;
-    const awaitsReplacement = !host.node?.removalRequested && facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
-    if (awaitsReplacement)
-        return 'demotion';
-    return host.isTakenOut ? 'taken-out' : null;
-}
-function classifyInterruptedWork(facts, { host, next }) {
-    const isOutOfService = host.isCordonedByUs || host.hasFenceFile || (0,node_restart/* awaitsWorkloads */.EX)(facts, host);
-    if (!isOutOfService && !host.isUnverified)
-        return null;
-    if (host.pendingActivation !== null && next.refused !== null)
-        return 'refused-rollout';
-    const drainsNext = next.steps.some(({ action }) => action === 'drain');
-    if (!drainsNext)
-        return 'interrupted';
-    return isOutOfService ? 'interrupted-drain' : null;
-}
-function classifyNewWork(host) {
-    if (host.desiredRole === 'server' && !host.isMember)
-        return 'promotion';
-    if (host.needsMemberRemoval)
-        return 'demotion';
-    if (host.pendingActivation === null)
-        return 'other';
-    return host.desiredRole === 'server' ? 'server-rollout' : 'agent-rollout';
-}
-
-;// CONCATENATED MODULE: ./lib/core/plan/apply/schedule.js
-
-
-
-
-
-
-
-
-
-function schedule(facts, pending) {
-    const needsAgentRepair = ({ host }) => (0,agent_repairs/* findAgentRepairReason */.k)(facts, host) !== null;
-    const changes = pending.filter((each) => !needsAgentRepair(each));
-    const serial = changes.filter(({ host }) => mustRunSerially(facts, host));
-    const queue = sortByPriority(facts, serial);
-    const [head] = queue;
-    const joinPauses = planJoinPauses(facts, head?.host);
-    if (joinPauses.length > 0)
-        return combinePlans(facts, joinPauses);
-    const selected = changes
-        .filter((each) => each === head || !queue.includes(each))
-        .map((each) => drainReplacementFirst(facts, each, queue) ?? each);
-    const next = combinePlans(facts, selected);
-    if (next.steps.length > 0)
-        return next;
-    const repairs = scheduleRepairs(facts, pending.filter(needsAgentRepair));
-    return { steps: repairs.steps, refused: [...next.refused, ...repairs.refused] };
-}
-function mustRunSerially(facts, host) {
-    return (hasRestartToDoOrFinish(facts, host) ||
-        host.needsMemberRemoval ||
-        (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host) ||
-        isServerEnteringService(host) ||
-        isFormerServerStillChanging(host));
-}
-function hasRestartToDoOrFinish(facts, host) {
-    const awaitsRollout = host.pendingActivation !== null;
-    const isRestarting = host.node?.beforeRestart !== undefined;
-    return (0,node_restart/* awaitsWorkloads */.EX)(facts, host) || awaitsRollout || isRestarting;
-}
-function isServerEnteringService(host) {
-    if (host.desiredRole !== 'server')
-        return false;
-    const works = host.isUp('server') && host.isHealthyVoter;
-    return !works || host.isCordonedByUs;
-}
-function isFormerServerStillChanging(host) {
-    if (host.desiredRole === 'server')
-        return false;
-    if (host.isUp('server'))
-        return true;
-    const isDeclaredAgent = host.desiredRole === 'agent';
-    const runsAsDeclaredAgent = isDeclaredAgent && host.isUp('agent');
-    if (runsAsDeclaredAgent)
-        return false;
-    const hasDatastoreToSetAside = host.hasServerData && host.isFenceEnforced;
-    const hasAgentToStart = isDeclaredAgent && host.hasFenceFile && host.isCordonedByUs;
-    return hasDatastoreToSetAside || hasAgentToStart;
-}
-function planJoinPauses(facts, head) {
-    const removesUnhealthyMember = head?.needsMemberRemoval && !head.isHealthyVoter;
-    if (!removesUnhealthyMember)
-        return [];
-    const isRollback = facts.state.intent.rollsBack !== undefined;
-    if (isRollback)
-        return [];
-    return listServersTryingToJoin(facts).map((host) => ({ host, next: (0,host_plan/* proceed */.rj)((0,member_removal/* planJoinPause */.WC)(facts, host)) }));
-}
-function listServersTryingToJoin(facts) {
-    const hasMemberOfUnknownHost = !facts.members.areAllMatched;
-    return facts.hosts.filter((host) => {
-        const isUnlistedServer = host.isUp('server') && host.member === 'none';
-        const isFullyObserved = host.unknownState === null;
-        if (!isUnlistedServer || !isFullyObserved)
-            return false;
-        if (hasMemberOfUnknownHost && host.hasServerData)
-            return false;
-        return (0,host_blockers/* accessBlocker */.fo)(facts, host) === null && (0,host_blockers/* identityBlocker */.l9)(facts, host) === null;
-    });
-}
-function drainReplacementFirst(facts, selected, queue) {
-    if (selected.next.refused !== null)
-        return null;
-    const candidates = (0,dead_voters/* listPendingReplacements */.Jk)(facts, selected.host).filter(({ runningRole }) => runningRole === 'agent');
-    const replacement = queue.find(({ host }) => candidates.includes(host))?.host;
-    if (replacement === undefined || replacement.isDrained)
-        return null;
-    return { host: replacement, next: (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(replacement, replacement.drainAction)]) };
-}
-function scheduleRepairs(facts, repairs) {
-    const firstInService = repairs.find(({ host }) => host.isInService);
-    const selected = repairs.filter((each) => each === firstInService || !each.host.isInService);
-    return combinePlans(facts, selected);
-}
-function combinePlans(facts, selected) {
-    const steps = [];
-    const refused = [];
-    for (const { host, next } of selected) {
-        const refusal = next.refused ?? checkDisruption(facts, host, next.steps);
-        if (refusal === null)
-            steps.push(...next.steps);
-        else
-            refused.push(refusal);
-    }
-    const snapshot = steps.find(({ action }) => action === 'snapshot');
-    return { steps: snapshot === undefined ? steps : [snapshot], refused };
-}
-function checkDisruption(facts, host, steps) {
-    const beginsVoterRemoval = host.isHealthyVoter && steps.some(isFence);
-    const isDisruptive = beginsVoterRemoval || steps.some(step_properties/* interruptsJobs */.By);
-    return isDisruptive ? (0,host_blockers/* disruptionBlocker */.C9)(facts, host) : null;
-}
-function isFence(each) {
-    return each.action === 'write-role' && each.role === 'nobody';
-}
-
-;// CONCATENATED MODULE: ./lib/core/plan/apply/apply-and-rejoin.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function planApply(facts, hosts) {
-    const first = planWholeCluster(facts);
-    if (first !== null)
-        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, first) ?? first;
-    const repair = (0,maintenance_repair/* planRepairOfFailedNode */.dr)(facts);
-    if (repair !== null)
-        return repair;
-    const leftDown = (0,absence/* listServersLeftDown */.AW)(facts);
-    if (leftDown.length === 0)
-        return conclude(facts, hosts, planHosts(facts, hosts), hosts);
-    const intent = { ...facts.state.intent, skipsRollout: true };
-    const withoutRollout = new state_facts/* Facts */.A({ ...facts.state, intent }, facts.rules);
-    const others = hosts
-        .filter((host) => !leftDown.includes(host))
-        .flatMap(({ name }) => withoutRollout.host(name) ?? []);
-    return conclude(withoutRollout, others, planHosts(withoutRollout, others), others);
-}
-function planRejoin(facts, hosts, target) {
-    const first = planWholeCluster(facts);
-    if (first !== null)
-        return first;
-    const premature = (0,maintenance_unfinished/* checkRejoinAfterUpgrade */.ik)(facts, facts.host(target ?? ''));
-    if (premature.length > 0)
-        return (0,host_plan/* stop */.ds)(premature);
-    const isMisledAgent = (host) => host.desiredRole === 'agent' && host.runningRole === 'agent' && ((0,foreign_ca/* trustsForeignCa */.O)(facts, host) || host.wasStarted);
-    const isTargeted = (host) => host.name === target || isMisledAgent(host);
-    const isVerifiedVoter = (host) => host.member === 'voter' && !(host.needsMemberRemoval && host.isHealthyVoter);
-    const verified = hosts.filter((host) => isTargeted(host) || isVerifiedVoter(host));
-    return conclude(facts, hosts, planHosts(facts, hosts, isTargeted), verified);
-}
-function planRollback(facts, hosts, names) {
-    return planBlocked(facts) ?? planHosts(facts, hosts, ({ name }) => names.includes(name));
-}
-function planDrift(facts, hosts) {
-    const first = planWholeCluster(facts);
-    if (first !== null)
-        return first;
-    const next = planHosts(facts, hosts);
-    if (next.steps.length > 0 || !facts.state.observed.isLive)
-        return next;
-    const refusedHosts = new Set(next.refused.flatMap((refusal) => refusal.hosts));
-    const others = hosts.filter(({ name }) => !refusedHosts.has(name));
-    return (0,host_plan/* stop */.ds)([...next.refused, ...(0,end_state/* checkEndState */.$j)(facts, others)]);
-}
-function planWholeCluster(facts) {
-    const shutdown = (0,old_servers/* planSuperseded */.a)(facts);
-    if (shutdown.length > 0)
-        return (0,host_plan/* runSteps */.rl)(shutdown);
-    const blocked = planBlocked(facts);
-    if (blocked !== null)
-        return blocked;
-    const fences = planFencesBeforeInstallation(facts);
-    return fences.length > 0 ? (0,host_plan/* runSteps */.rl)(fences) : null;
-}
-const OUTAGE_CODES = ['no-majority', 'unreachable', 'obstacle'];
-function planBlocked(facts) {
-    const blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
-    if (blockers.length > 0) {
-        const isOutage = blockers.every(({ code }) => OUTAGE_CODES.includes(code));
-        return { steps: isOutage ? (0,restore_quorum/* restoreQuorum */.s)(facts) : [], refused: blockers };
-    }
-    return facts.members.isApiUp ? null : (0,host_plan/* stop */.ds)((0,rules_blockers/* checkClusterExists */.xf)(facts));
-}
-function conclude(facts, hosts, next, verified) {
-    if (next.steps.length > 0 || !facts.state.observed.isLive)
-        return next;
-    if (next.refused.length === 0)
-        return (0,host_plan/* stop */.ds)((0,end_state/* checkEndState */.$j)(facts, verified));
-    const unblocked = hosts.filter((host) => (0,host_blockers/* hostBlocker */.vy)(facts, host) === null);
-    return { steps: unblocked.flatMap(member_removal/* planUnfencing */.N4), refused: next.refused };
-}
-function planHosts(facts, contacted, isTargeted = (_) => true) {
-    const hosts = contacted.filter((host) => !(0,absence/* isDeferred */.uF)(facts, host));
-    const targeted = hosts.filter(isTargeted);
-    const blockers = new Map();
-    for (const host of targeted) {
-        const blocker = (0,host_blockers/* hostBlocker */.vy)(facts, host);
-        if (blocker !== null)
-            blockers.set(host.name, blocker);
-    }
-    const canChange = (host) => host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval;
-    const isBlocked = (host) => isTargeted(host) ? blockers.has(host.name) : (0,host_blockers/* accessBlocker */.fo)(facts, host) !== null;
-    const unblocked = hosts.filter((host) => !isBlocked(host) && canChange(host));
-    const files = planAllFileUpdates(facts, unblocked, targeted);
-    if (files.length > 0)
-        return { steps: files, refused: [...blockers.values()] };
-    const canPromote = unblocked.some((host) => host.desiredRole === 'server' && !host.isOnSqlite);
-    const pending = unblocked
-        .filter((host) => isTargeted(host) && (canPromote || !(0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host)))
-        .map((host) => ({ host, next: (0,host_steps/* planHost */.A)(facts, host) }))
-        .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
-    const { steps, refused } = schedule(facts, pending);
-    return { steps, refused: [...blockers.values(), ...refused] };
-}
-function planAllFileUpdates(facts, hosts, targeted) {
-    if (facts.state.intent.rollsBack === undefined) {
-        return hosts.flatMap((host) => [...(0,file_updates/* planFileUpdates */.Y)(facts, host), ...(0,files/* planRecoveryFiles */.Ux)(facts, host)]);
-    }
-    const dependents = targeted.filter((host) => host.isMember).flatMap((host) => facts.joinUrls.joiningThrough(host));
-    const needed = [...targeted, ...dependents];
-    return hosts.filter((host) => needed.includes(host)).flatMap((host) => (0,file_updates/* planFileUpdates */.Y)(facts, host));
-}
-
+// EXTERNAL MODULE: ./lib/core/plan/apply/apply-and-rejoin.js + 3 modules
+var apply_and_rejoin = __webpack_require__(56279);
 // EXTERNAL MODULE: ./lib/core/plan/apply/turn-off.js
 var turn_off = __webpack_require__(10301);
+// EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
+var end_state = __webpack_require__(70205);
 // EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
 var maintenance_progress = __webpack_require__(22872);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/rollouts.js
-var rollouts = __webpack_require__(3016);
-// EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
-var finding = __webpack_require__(38668);
-// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
-var k3s_version = __webpack_require__(3126);
-// EXTERNAL MODULE: ./lib/core/fleet/tools/advice.js
-var advice = __webpack_require__(67322);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
-// EXTERNAL MODULE: ./lib/core/operations/command-properties.js
-var command_properties = __webpack_require__(79785);
-// EXTERNAL MODULE: ./lib/core/operations/remedy.js
-var remedy = __webpack_require__(63412);
-// EXTERNAL MODULE: ./lib/core/state/upgrade/out-of-turn.js
-var out_of_turn = __webpack_require__(92336);
-// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
-var progress = __webpack_require__(32491);
-// EXTERNAL MODULE: ./lib/core/plan/rules/drain.js
-var drain = __webpack_require__(11009);
+// EXTERNAL MODULE: ./lib/core/plan/host-plan.js
+var host_plan = __webpack_require__(72625);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/checks.js
+var checks = __webpack_require__(19538);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
+var maintenance_unfinished = __webpack_require__(63518);
+// EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
+var node_restart = __webpack_require__(23605);
 // EXTERNAL MODULE: ./lib/core/plan/restart/node-restart-checks.js
 var node_restart_checks = __webpack_require__(35411);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/failed-node.js
-var failed_node = __webpack_require__(33035);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
-var select_hosts = __webpack_require__(42145);
-;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/checks.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function nodeOperationBlockers(facts) {
-    let blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
-    if (blockers.length === 0)
-        blockers = facts.members.isApiUp ? checkAdopted(facts) : (0,rules_blockers/* checkClusterExists */.xf)(facts);
-    const hasBegun = facts.state.observed.done.length > 0;
-    return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
-}
-function checkAdopted({ isAdopted, hosts, state }) {
-    if (isAdopted)
-        return [];
-    const hasServerContainer = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd);
-    const adopt = hasServerContainer ? (0,rollouts/* buildRolloutCommand */.Ri)(state, hosts) : remedy/* APPLY */.pJ;
-    const cause = `No apply is on record for ${state.desired.cluster.name}.`;
-    return [(0,finding/* findingToNotice */.jO)('adoption', { ...(0,finding/* finding */.gk)(cause, 'To adopt it first, run:', adopt), hosts: [] })];
-}
-function checkConverged(facts, contacted) {
-    const { steps, refused } = planApply(facts, contacted);
-    const changed = steps.filter(({ action }) => action !== 'await-workloads').map(({ host }) => host);
-    return changed.length === 0 ? refused : [(0,node_restart_checks/* refuseUntilApplied */.An)([...new Set(changed)])];
-}
-function checkQueue(facts, request, queue) {
-    const checkQueuedHost = (host) => (0,drain/* requireNotTakenOut */.a)(facts, host) ??
-        (0,node_restart_checks/* checkRestartable */.Cx)(facts, host)[0] ??
-        checkOwnMachine(request, host)[0] ??
-        checkUpgrade(facts, request, host, queue)[0];
-    return queue.filter((host) => (0,select_hosts/* needsMaintenance */.Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
-}
-function checkOwnMachine({ usesCommand, host: named }, host) {
-    const isOwn = usesCommand ? host.current?.isOwnMachine : undefined;
-    if (isOwn?.kind === 'unknown') {
-        const message = `It is unknown whether fleet-role itself runs on ${host.name} (${isOwn.why}). Correct that, then run this again.`;
-        return (0,node_restart_checks/* refuse */.TR)('unknown-state', host, message);
-    }
-    if (!isOwn?.value)
-        return [];
-    const fix = named === null ? 'Run this from a machine that is not a node of this cluster.' : 'Run this from another machine.';
-    return (0,node_restart_checks/* refuse */.TR)('runs-on-node', host, `fleet-role itself runs on ${host.name}, so a command that reboots it would end this run. ${fix}`);
-}
-function checkUpgrade(facts, { mode }, host, queue) {
-    if (!command_properties/* COMMANDS */.Lo[mode].upgrades)
-        return [];
-    const { name, role, k3sVersion: declared } = host.host;
-    const target = (0,progress/* targetVersionOf */.FO)(host);
-    if (target === '') {
-        const example = host.node?.version ?? 'v1.34.1+k3s1';
-        const fix = (0,advice/* declareVersion */.pb)(host.host, example);
-        const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
-        return (0,node_restart_checks/* refuse */.TR)('no-target-version', host, message);
-    }
-    if (role === 'server' || (0,progress/* runsVersion */.hu)(host) || (0,progress/* runsNewerVersion */.iM)(host))
-        return [];
-    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === name;
-    if (isRepair && queue[0] === host)
-        return (0,failed_node/* checkAgentAheadOfServers */.a)(facts, host);
-    for (const [server, running] of (0,out_of_turn/* serverVersions */.H)(facts)) {
-        const queued = queue.find((each) => each.name === server);
-        const version = (queued && (0,progress/* targetVersionOf */.FO)(queued)) || running;
-        if (!(0,k3s_version/* isOlderThan */.UM)(version, target))
-            continue;
-        const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
-        return (0,node_restart_checks/* refuse */.TR)('servers-first', host, message);
-    }
-    return [];
-}
-function isUnchanged(host, { instance }) {
-    return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
-}
-function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
-    if (allowsUnchanged) {
-        if (host.isInService)
-            return [];
-        const commands = [(0,maintenance_unfinished/* abandon */.e9)(record), { kind: 'maintenance', mode, host: host.name }];
-        const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,remedy/* quoteCommands */.PH)(...commands)}.`;
-        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)(...commands));
-    }
-    const offer = usesCommand && !command_properties/* COMMANDS */.Lo[mode].upgrades
-        ? ` If your command restarts k3s only where something has changed, add ${(0,option_names/* optionValue */.TN)('allow-unchanged', true)} instead.`
-        : '';
-    const message = `k3s did not restart on ${host.name}. Your command must restart k3s before it exits. Correct the command, then run this again.${offer}`;
-    return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message);
-}
-function checkPreserved(facts, host, record) {
-    const { name } = host;
-    const member = facts.members.memberOf(host.host)?.name ?? null;
-    const keepsRole = (member === null) === (record.active.member === null);
-    if (keepsRole && member !== record.active.member) {
-        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,remedy/* quoteCommands */.PH)((0,maintenance_unfinished/* abandon */.e9)(record))} and begin again.`;
-        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)((0,maintenance_unfinished/* abandon */.e9)(record)));
-    }
-    if (!record.active.guarded || (0,maintenance_progress/* hasActiveGuards */.xH)(host))
-        return [];
-    const rollout = (0,rollouts/* buildRolloutCommand */.Ri)(facts.state, [host]);
-    const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,remedy/* quoteCommands */.PH)(rollout)}, then run this again.`;
-    return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)(rollout));
-}
-
 ;// CONCATENATED MODULE: ./lib/core/plan/drain.js
 
 
@@ -19865,7 +19757,7 @@ function checkPreserved(facts, host, record) {
 
 const WHY = 'A drain was requested.';
 function planDrain(facts, host) {
-    const blockers = nodeOperationBlockers(facts);
+    const blockers = (0,checks/* nodeOperationBlockers */.V2)(facts);
     if (blockers.length > 0)
         return (0,host_plan/* stop */.ds)(blockers);
     const maintenance = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
@@ -19897,12 +19789,18 @@ function planTakeOut(facts, host, isBrokenAgent) {
     return (0,host_plan/* batch */.vA)(host.name, WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
 }
 
+// EXTERNAL MODULE: ./lib/core/plan/etcd/restore-quorum.js
+var restore_quorum = __webpack_require__(19444);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/steps.js + 1 modules
 var steps = __webpack_require__(71105);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/unfinished.js + 1 modules
 var unfinished = __webpack_require__(99717);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(22672);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/beginning.js
+var beginning = __webpack_require__(6948);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
+var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/way-back.js
 var way_back = __webpack_require__(35461);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
@@ -19911,102 +19809,8 @@ var lists = __webpack_require__(35498);
 var build_restart = __webpack_require__(46105);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/match-record.js
 var match_record = __webpack_require__(17146);
-;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/beginning.js
-
-
-
-
-
-
-
-
-
-
-
-function anyServerName({ members }) {
-    return members.apiServers[0]?.name ?? '';
-}
-function planBeginning(facts, contacted, request, failed) {
-    const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
-    const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
-    const unconverged = checkConverged(facts, otherHosts);
-    if (unconverged.length > 0)
-        return (0,host_plan/* stop */.ds)(unconverged);
-    const queue = (0,select_hosts/* selectHosts */.sd)(facts, request);
-    const available = queue.filter((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host));
-    const [first] = available;
-    if (first === undefined) {
-        const required = queue.filter((host) => !(0,select_hosts/* catchesUpLater */.Zu)(facts, request, host));
-        return (0,host_plan/* stop */.ds)(checkQueue(facts, request, required));
-    }
-    const refused = checkQueue(facts, request, available);
-    if (refused.length > 0)
-        return (0,host_plan/* stop */.ds)(refused);
-    const uncordon = cordoned ? [(0,host_plan/* step */.PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
-    return (0,host_plan/* runSteps */.rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
-}
-function writeRecord(facts, request, first, record) {
-    const queue = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record);
-    const snapshot = (0,build_restart/* planSnapshot */._b)(facts, request, queue);
-    const host = snapshot[0]?.host ?? first.name;
-    const keepsServers = (0,progress/* hasUnfinishedUpgrade */.k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
-    const wayBack = keepsServers ? (0,way_back/* recordedWayBack */.N9)(facts) : (0,way_back/* nextWayBack */.K6)(facts);
-    const earlier = (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.target;
-    const halts = earlier !== record.target && (0,progress/* hasUpgradeFailed */.au)(facts) ? earlier : null;
-    return [
-        ...snapshot,
-        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,build_restart/* describeReason */.Gk)(first, request) },
-    ];
-}
-function buildRecord(facts, request, queue) {
-    const { mode, host, usesCommand } = request;
-    return {
-        mode,
-        host,
-        usesCommand,
-        target: (0,match_record/* findTarget */.FB)(facts, request),
-        ...(request.allowsUnchanged && { allowsUnchanged: true }),
-        clusters: request.clusters,
-        snapshot: null,
-        finished: [],
-        pending: (0,lists/* namesOf */.eZ)(queue),
-        active: null,
-    };
-}
-function planNewTarget(facts, contacted, request, earlier) {
-    const waiting = awaitDeadline(facts, earlier);
-    if (waiting !== null)
-        return waiting;
-    const failed = (0,progress/* findFailedNode */.zu)(facts);
-    const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request);
-    if (failed === undefined || failed.desiredRole === 'nobody' || (0,select_hosts/* isLeftForLater */.z4)(facts, failed)) {
-        if (outdated.some((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host)))
-            return planBeginning(facts, contacted, request);
-        const record = buildRecord(facts, request, outdated);
-        const why = 'The declared k3s version has changed.';
-        return (0,host_plan/* batch */.vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
-    }
-    const unseen = (0,host_blockers/* accessBlocker */.fo)(facts, failed);
-    if (unseen !== null)
-        return (0,host_plan/* stop */.ds)([unseen]);
-    if (failed.isInService && (0,progress/* runsOlderVersion */.BE)(failed))
-        return planBeginning(facts, contacted, request, failed);
-    const queue = [failed, ...outdated.filter((host) => host !== failed)];
-    const refused = (0,failed_node/* checkPathOfFailedNode */.M)(facts, failed);
-    if (refused.length > 0)
-        return (0,host_plan/* stop */.ds)(refused);
-    const needsRestart = !failed.isInService || (0,select_hosts/* needsUpgrade */.CN)(failed, request);
-    const active = { ...(earlier.active ?? (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, failed)), failed: needsRestart, isLate: false };
-    return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
-}
-function awaitDeadline(facts, { active }) {
-    const deadline = (0,maintenance_progress/* openDeadline */.LH)(facts);
-    if (deadline === null)
-        return null;
-    const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
-    return (0,host_plan/* batch */.vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
-}
-
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
+var select_hosts = __webpack_require__(42145);
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/continuation.js
 
 
@@ -20031,12 +19835,9 @@ function planContinuation(facts, request, record) {
     const unfinished = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record);
     const queue = unfinished.filter((each) => !(0,select_hosts/* isLeftForLater */.z4)(facts, each));
     const [host] = queue;
-    const recheck = unfinished[0] === host ? null : planRecheck(facts, request, record);
-    if (recheck !== null)
-        return recheck;
     if (host === undefined)
         return planEnd(facts, request, record, unfinished);
-    const waiting = awaitDeadline(facts, record);
+    const waiting = (0,beginning/* awaitDeadline */.DF)(facts, record);
     if (waiting !== null)
         return waiting;
     const { active } = record;
@@ -20053,14 +19854,8 @@ function planContinuation(facts, request, record) {
         return (0,host_plan/* stop */.ds)(refused);
     const mayNeedSnapshot = record.target !== null && (0,build_restart/* planSnapshot */._b)(facts, request, [host]).length > 0;
     if (mayNeedSnapshot && ((0,way_back/* canGoBackFromNow */.uu)(facts) || (0,way_back/* recordedWayBack */.N9)(facts).backup === null))
-        return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, record));
+        return (0,host_plan/* runSteps */.rl)((0,beginning/* writeRecord */.rh)(facts, request, host, record));
     return (0,node_restart/* beginRestart */.D5)(facts, (0,build_restart/* buildRestart */.cI)(host, request));
-}
-function planRecheck(facts, request, { finished }) {
-    const last = facts.host(finished.at(-1) ?? '');
-    if (!last?.wasStarted || !last.isInService || last.did('await-workloads', 'record-maintenance'))
-        return null;
-    return (0,host_plan/* batch */.vA)(last.name, (0,build_restart/* describeReason */.Gk)(last, request), ...(0,node_restart/* finishRestart */.BM)(facts, last));
 }
 function planExtension(facts, request, record) {
     if (record.target === null || facts.state.observed.done.length > 0)
@@ -20075,7 +19870,7 @@ function planExtension(facts, request, record) {
 }
 function recheckQueue(facts, request, next, queue) {
     const isEarlyInRun = facts.hosts.filter((each) => each.wasStarted).length <= 1;
-    const refused = isEarlyInRun ? checkQueue(facts, request, queue) : checkOwnMachine(request, next);
+    const refused = isEarlyInRun ? (0,checks/* checkQueue */.ky)(facts, request, queue) : (0,checks/* checkOwnMachine */.Qc)(request, next);
     return next.isInService ? refused : refused.filter(({ hosts }) => hosts.includes(next.name));
 }
 function needsRepeat(host, request, record) {
@@ -20085,7 +19880,7 @@ function needsRepeat(host, request, record) {
     const wasCutShort = active.deadline !== null || active.isLate;
     if (record.allowsUnchanged && wasCutShort)
         return true;
-    if (active.failed || isUnchanged(host, active))
+    if (active.failed || (0,checks/* isUnchanged */._5)(host, active))
         return true;
     if (!host.isUp(host.host.role) || host.keepsExiting)
         return true;
@@ -20094,20 +19889,20 @@ function needsRepeat(host, request, record) {
     return active.isLate === true && !host.isInService;
 }
 function planVerification(facts, request, host, record) {
-    const notRestarted = isUnchanged(host, record.active) ? checkUnchanged(host, request, record) : [];
+    const notRestarted = (0,checks/* isUnchanged */._5)(host, record.active) ? (0,checks/* checkUnchanged */.SC)(host, request, record) : [];
     if (notRestarted.length > 0)
         return (0,host_plan/* stop */.ds)(notRestarted);
     const verification = (0,node_restart/* verifyRestart */.Nb)(facts, (0,build_restart/* buildRestart */.cI)(host, request), record.active);
     if (verification !== null)
         return verification;
-    const refused = checkPreserved(facts, host, record);
+    const refused = (0,checks/* checkPreserved */.NG)(facts, host, record);
     return refused.length > 0 ? (0,host_plan/* stop */.ds)(refused) : finishHost(facts, request, host, record);
 }
 function finishHost(facts, request, host, record) {
     const { active, finished, unchanged = [] } = record;
     const pending = (0,select_hosts/* listPendingNames */.s5)(facts, record).filter((name) => name !== host.name);
     let updated = { ...record, pending, finished: [...finished, host.name], active: null };
-    const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
+    const keptRunning = active?.host === host.name && !active.hasRestarted && (0,checks/* isUnchanged */._5)(host, active);
     if (keptRunning)
         updated = { ...updated, unchanged: [...unchanged, host.name] };
     const why = (0,build_restart/* describeReason */.Gk)(host, request);
@@ -20127,7 +19922,7 @@ function planEnd(facts, request, record, unfinished) {
     const drained = unfinished.find((host) => host.isCordonedByUs);
     if (drained)
         return (0,host_plan/* batch */.vA)(drained.name, 'The node is upgraded in a later run.', { action: 'uncordon' });
-    return (0,host_plan/* batch */.vA)(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
+    return (0,host_plan/* batch */.vA)((0,beginning/* anyServerName */.pU)(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 function checkFinished(facts, request) {
     if (!facts.hosts.some((host) => host.did('end-maintenance'))) {
@@ -20149,9 +19944,11 @@ function planAbandonment(facts, record) {
         actions.push({ action: 'await-workloads', ifUnready: 'skips' });
     }
     actions.push({ action: 'end-maintenance', halts: record.target });
-    return (0,host_plan/* batch */.vA)(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
+    return (0,host_plan/* batch */.vA)(host?.name ?? (0,beginning/* anyServerName */.pU)(facts), `The ${record.mode} is abandoned.`, ...actions);
 }
 
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/failed-node.js
+var failed_node = __webpack_require__(33035);
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/out-of-turn.js
 
 
@@ -20165,7 +19962,7 @@ function planAbandonment(facts, record) {
 function planOutOfTurn(facts, request, host) {
     const restart = { ...(0,build_restart/* buildRestart */.cI)(host, request), isRepair: true };
     if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
-        const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...checkQueue(facts, request, [host])];
+        const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...(0,checks/* checkQueue */.ky)(facts, request, [host])];
         if (refused.length === 0 && host.keepsExiting)
             refused.push(...(0,failed_node/* checkPathOfFailedNode */.M)(facts, host));
         if (refused.length > 0)
@@ -20186,6 +19983,8 @@ function planOutOfTurn(facts, request, host) {
     return (0,node_restart/* verifyRestart */.Nb)(facts, restart, before) ?? (0,host_plan/* batch */.vA)(host.name, restart.why, ...(0,node_restart/* finishRestart */.BM)(facts, host));
 }
 
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/repair.js
+var repair = __webpack_require__(5118);
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/restart-and-upgrade.js
 
 
@@ -20200,9 +19999,9 @@ function planMaintenance(facts, contacted, request) {
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     if (record !== null && request.abandons)
         return planAbandonment(facts, record);
-    const blockers = nodeOperationBlockers(facts);
+    const blockers = (0,checks/* nodeOperationBlockers */.V2)(facts);
     if (blockers.length > 0)
-        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
+        return (0,repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
     if (request.abandons)
         return (0,host_plan/* stop */.ds)([]);
     const named = facts.host(request.host ?? '');
@@ -20213,11 +20012,11 @@ function planMaintenance(facts, contacted, request) {
     if (needsOperator.length > 0)
         return (0,host_plan/* stop */.ds)(needsOperator);
     if (record === null)
-        return hasBegun ? (0,host_plan/* stop */.ds)(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
+        return hasBegun ? (0,host_plan/* stop */.ds)(checkFinished(facts, request)) : (0,beginning/* planBeginning */.jf)(facts, contacted, request);
     if ((0,match_record/* replacesRestart */.lj)(facts, request, record))
-        return planBeginning(facts, contacted, request);
+        return (0,beginning/* planBeginning */.jf)(facts, contacted, request);
     if ((0,match_record/* retargetsRecord */.X4)(facts, request, record))
-        return planNewTarget(facts, contacted, request, record);
+        return (0,beginning/* planNewTarget */.L$)(facts, contacted, request, record);
     return planContinuation(facts, request, record);
 }
 
@@ -20227,6 +20026,14 @@ var roll_back = __webpack_require__(39026);
 var fix_order = __webpack_require__(95609);
 // EXTERNAL MODULE: ./lib/core/text/quoting.js
 var quoting = __webpack_require__(19692);
+// EXTERNAL MODULE: ./lib/core/plan/apply/agent-repairs.js
+var agent_repairs = __webpack_require__(82330);
+// EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
+var file_updates = __webpack_require__(70231);
+// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 6 modules
+var host_steps = __webpack_require__(70259);
+// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
+var host_blockers = __webpack_require__(15977);
 ;// CONCATENATED MODULE: ./lib/core/plan/uncordon.js
 
 
@@ -20261,7 +20068,7 @@ function planUncordon(facts, host) {
     return finishOrRefuse(facts, host);
 }
 function checkBeforeAnyStep(facts, host) {
-    const blockers = nodeOperationBlockers(facts);
+    const blockers = (0,checks/* nodeOperationBlockers */.V2)(facts);
     if (blockers.length > 0)
         return blockers;
     const maintenance = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
@@ -20375,9 +20182,9 @@ function planRun(facts, hosts, run) {
         return (0,host_plan/* stop */.ds)(deadlineRefusals);
     switch (run.kind) {
         case 'apply':
-            return planApply(facts, hosts);
+            return (0,apply_and_rejoin/* planApply */._$)(facts, hosts);
         case 'rejoin':
-            return planRejoin(facts, hosts, run.host);
+            return (0,apply_and_rejoin/* planRejoin */.jo)(facts, hosts, run.host);
         case 'drain':
         case 'uncordon': {
             const host = facts.host(run.host ?? '');
@@ -20386,9 +20193,9 @@ function planRun(facts, hosts, run) {
             return run.kind === 'drain' ? planDrain(facts, host) : planUncordon(facts, host);
         }
         case 'rollback':
-            return planRollback(facts, hosts, run.hosts);
+            return (0,apply_and_rejoin/* planRollback */.II)(facts, hosts, run.hosts);
         case 'drift':
-            return planDrift(facts, hosts);
+            return (0,apply_and_rejoin/* planDrift */.nv)(facts, hosts);
         case 'disable':
             return (0,turn_off/* planStopManaging */.e)(facts, hosts);
     }
@@ -23639,7 +23446,14 @@ function badReleaseNotes(facts, workloads) {
             ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO, '').text
             : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .describeWayBack */ .In)(facts, record, upgrade, host);
         const cause = `k3s ${host.nodeVersion} has probably broken ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)(broken)}, which has no ready pod on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(hosts)}.`;
-        return [{ code: 'bad-release', message: `${cause} To go back, ${wayBack}`, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(hosts), remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .MANUAL */ .vE }];
+        return [
+            {
+                code: 'bad-release',
+                message: `${cause} To give this release up, ${wayBack}`,
+                hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(hosts),
+                remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .MANUAL */ .vE,
+            },
+        ];
     }
     return [];
 }
@@ -23653,6 +23467,125 @@ function listBrokenDaemonSets(hosts, { pods, nodes }) {
         const hasWorked = awaited.length > 0 ? awaited.includes(key) : all.some(({ ready }) => ready);
         return hasWorked && own.length > 0 && !own.some(({ ready }) => ready) ? key : [];
     });
+}
+
+
+/***/ }),
+
+/***/ 6948:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   DF: () => (/* binding */ awaitDeadline),
+/* harmony export */   L$: () => (/* binding */ planNewTarget),
+/* harmony export */   jf: () => (/* binding */ planBeginning),
+/* harmony export */   pU: () => (/* binding */ anyServerName),
+/* harmony export */   rh: () => (/* binding */ writeRecord)
+/* harmony export */ });
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35498);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72625);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15977);
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(46105);
+/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19538);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(33035);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17146);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(42145);
+
+
+
+
+
+
+
+
+
+
+
+function anyServerName({ members }) {
+    return members.apiServers[0]?.name ?? '';
+}
+function planBeginning(facts, contacted, request, failed) {
+    const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
+    const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
+    const unconverged = (0,_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkConverged */ .Mo)(facts, otherHosts);
+    if (unconverged.length > 0)
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(unconverged);
+    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .selectHosts */ .sd)(facts, request);
+    const available = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .isLeftForLater */ .z4)(facts, host));
+    const [first] = available;
+    if (first === undefined) {
+        const required = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .catchesUpLater */ .Zu)(facts, request, host));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)((0,_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkQueue */ .ky)(facts, request, required));
+    }
+    const refused = (0,_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkQueue */ .ky)(facts, request, available);
+    if (refused.length > 0)
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(refused);
+    const uncordon = cordoned ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .runSteps */ .rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
+}
+function writeRecord(facts, request, first, record) {
+    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_4__/* .planSnapshot */ ._b)(facts, request, queue);
+    const host = snapshot[0]?.host ?? first.name;
+    const keepsServers = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .hasUnfinishedUpgrade */ .k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
+    const wayBack = keepsServers ? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_1__/* .recordedWayBack */ .N9)(facts) : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_1__/* .nextWayBack */ .K6)(facts);
+    const earlier = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.target;
+    const halts = earlier !== record.target && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .hasUpgradeFailed */ .au)(facts) ? earlier : null;
+    return [
+        ...snapshot,
+        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_4__/* .describeReason */ .Gk)(first, request) },
+    ];
+}
+function buildRecord(facts, request, queue) {
+    const { mode, host, usesCommand } = request;
+    return {
+        mode,
+        host,
+        usesCommand,
+        target: (0,_match_record_js__WEBPACK_IMPORTED_MODULE_7__/* .findTarget */ .FB)(facts, request),
+        ...(request.allowsUnchanged && { allowsUnchanged: true }),
+        clusters: request.clusters,
+        snapshot: null,
+        finished: [],
+        pending: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(queue),
+        active: null,
+    };
+}
+function planNewTarget(facts, contacted, request, earlier) {
+    const waiting = awaitDeadline(facts, earlier);
+    if (waiting !== null)
+        return waiting;
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .findFailedNode */ .zu)(facts);
+    const outdated = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .selectHosts */ .sd)(facts, request);
+    if (failed === undefined || failed.desiredRole === 'nobody' || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .isLeftForLater */ .z4)(facts, failed)) {
+        if (outdated.some((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .isLeftForLater */ .z4)(facts, host)))
+            return planBeginning(facts, contacted, request);
+        const record = buildRecord(facts, request, outdated);
+        const why = 'The declared k3s version has changed.';
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .batch */ .vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
+    }
+    const unseen = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_3__/* .accessBlocker */ .fo)(facts, failed);
+    if (unseen !== null)
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)([unseen]);
+    if (failed.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .runsOlderVersion */ .BE)(failed))
+        return planBeginning(facts, contacted, request, failed);
+    const queue = [failed, ...outdated.filter((host) => host !== failed)];
+    const refused = (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_6__/* .checkPathOfFailedNode */ .M)(facts, failed);
+    if (refused.length > 0)
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(refused);
+    const needsRestart = !failed.isInService || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .needsUpgrade */ .CN)(failed, request);
+    const active = { ...(earlier.active ?? (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .stateBeforeRestart */ .OG)(facts, failed)), failed: needsRestart, isLate: false };
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .runSteps */ .rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+}
+function awaitDeadline(facts, { active }) {
+    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .openDeadline */ .LH)(facts);
+    if (deadline === null)
+        return null;
+    const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .batch */ .vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
 }
 
 
@@ -23702,6 +23635,151 @@ function planSnapshot(facts, request, queue) {
         return [];
     const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
     return server === undefined ? [] : [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(server, { action: 'snapshot' }, describeReason(first, request))];
+}
+
+
+/***/ }),
+
+/***/ 19538:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Mo: () => (/* binding */ checkConverged),
+/* harmony export */   NG: () => (/* binding */ checkPreserved),
+/* harmony export */   Qc: () => (/* binding */ checkOwnMachine),
+/* harmony export */   SC: () => (/* binding */ checkUnchanged),
+/* harmony export */   V2: () => (/* binding */ nodeOperationBlockers),
+/* harmony export */   _5: () => (/* binding */ isUnchanged),
+/* harmony export */   ky: () => (/* binding */ checkQueue)
+/* harmony export */ });
+/* harmony import */ var _core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3016);
+/* harmony import */ var _core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38668);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79785);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
+/* harmony import */ var _apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56279);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80596);
+/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11009);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35411);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(33035);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(42145);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(63518);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function nodeOperationBlockers(facts) {
+    let blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .clusterBlockers */ .Sd)(facts);
+    if (blockers.length === 0)
+        blockers = facts.members.isApiUp ? checkAdopted(facts) : (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .checkClusterExists */ .xf)(facts);
+    const hasBegun = facts.state.observed.done.length > 0;
+    return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
+}
+function checkAdopted({ isAdopted, hosts, state }) {
+    if (isAdopted)
+        return [];
+    const hasServerContainer = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd);
+    const adopt = hasServerContainer ? (0,_core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__/* .buildRolloutCommand */ .Ri)(state, hosts) : _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ;
+    const cause = `No apply is on record for ${state.desired.cluster.name}.`;
+    return [(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .findingToNotice */ .jO)('adoption', { ...(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, 'To adopt it first, run:', adopt), hosts: [] })];
+}
+function checkConverged(facts, contacted) {
+    const { steps, refused } = (0,_apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_8__/* .planApply */ ._$)(facts, contacted);
+    const changed = steps.filter(({ action }) => action !== 'await-workloads').map(({ host }) => host);
+    return changed.length === 0 ? refused : [(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseUntilApplied */ .An)([...new Set(changed)])];
+}
+function checkQueue(facts, request, queue) {
+    const checkQueuedHost = (host) => (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .requireNotTakenOut */ .a)(facts, host) ??
+        (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .checkRestartable */ .Cx)(facts, host)[0] ??
+        checkOwnMachine(request, host)[0] ??
+        checkUpgrade(facts, request, host, queue)[0];
+    return queue.filter((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .needsMaintenance */ .Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
+}
+function checkOwnMachine({ usesCommand, host: named }, host) {
+    const isOwn = usesCommand ? host.current?.isOwnMachine : undefined;
+    if (isOwn?.kind === 'unknown') {
+        const message = `It is unknown whether fleet-role itself runs on ${host.name} (${isOwn.why}). Correct that, then run this again.`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('unknown-state', host, message);
+    }
+    if (!isOwn?.value)
+        return [];
+    const fix = named === null ? 'Run this from a machine that is not a node of this cluster.' : 'Run this from another machine.';
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('runs-on-node', host, `fleet-role itself runs on ${host.name}, so a command that reboots it would end this run. ${fix}`);
+}
+function checkUpgrade(facts, { mode }, host, queue) {
+    if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[mode].upgrades)
+        return [];
+    const { name, role, k3sVersion: declared } = host.host;
+    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .targetVersionOf */ .FO)(host);
+    if (target === '') {
+        const example = host.node?.version ?? 'v1.34.1+k3s1';
+        const fix = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .declareVersion */ .pb)(host.host, example);
+        const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('no-target-version', host, message);
+    }
+    if (role === 'server' || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(host) || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsNewerVersion */ .iM)(host))
+        return [];
+    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
+    if (isRepair && queue[0] === host)
+        return (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_12__/* .checkAgentAheadOfServers */ .a)(facts, host);
+    for (const [server, running] of (0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts)) {
+        const queued = queue.find((each) => each.name === server);
+        const version = (queued && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .targetVersionOf */ .FO)(queued)) || running;
+        if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, target))
+            continue;
+        const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('servers-first', host, message);
+    }
+    return [];
+}
+function isUnchanged(host, { instance }) {
+    return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
+}
+function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
+    if (allowsUnchanged) {
+        if (host.isInService)
+            return [];
+        const commands = [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .abandon */ .e9)(record), { kind: 'maintenance', mode, host: host.name }];
+        const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands));
+    }
+    const offer = usesCommand && !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[mode].upgrades
+        ? ` If your command restarts k3s only where something has changed, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionValue */ .TN)('allow-unchanged', true)} instead.`
+        : '';
+    const message = `k3s did not restart on ${host.name}. Your command must restart k3s before it exits. Correct the command, then run this again.${offer}`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message);
+}
+function checkPreserved(facts, host, record) {
+    const { name } = host;
+    const member = facts.members.memberOf(host.host)?.name ?? null;
+    const keepsRole = (member === null) === (record.active.member === null);
+    if (keepsRole && member !== record.active.member) {
+        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .abandon */ .e9)(record))} and begin again.`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .abandon */ .e9)(record)));
+    }
+    if (!record.active.guarded || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .hasActiveGuards */ .xH)(host))
+        return [];
+    const rollout = (0,_core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__/* .buildRolloutCommand */ .Ri)(facts.state, [host]);
+    const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(rollout)}, then run this again.`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(rollout));
 }
 
 
@@ -24911,8 +24989,12 @@ function awaitReturn(facts, restart, before) {
     };
     return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
 }
+function isLeftToUpgrade(facts, host) {
+    const { target, active } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts) ?? {};
+    return Boolean(target) && active?.host === host.name && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind === 'apply' && !host.wasStarted;
+}
 function awaitsWorkloads(facts, host) {
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host)
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host || isLeftToUpgrade(facts, host))
         return false;
     const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
     return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent);
@@ -24920,6 +25002,8 @@ function awaitsWorkloads(facts, host) {
 function finishRestart(facts, host) {
     if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent))
         return [{ action: 'uncordon' }];
+    if (isLeftToUpgrade(facts, host) && host.isCordonedByUs)
+        return [{ action: 'uncordon', precedesWait: true }];
     const wait = buildWorkloadWait(facts, host);
     return host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true }, wait] : [wait];
 }
@@ -26124,8 +26208,8 @@ var adoption = __webpack_require__(67457);
 var state_facts = __webpack_require__(82032);
 // EXTERNAL MODULE: ./lib/core/plan/host-plan.js
 var host_plan = __webpack_require__(72625);
-// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 11 modules
-var next_steps = __webpack_require__(60966);
+// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
+var next_steps = __webpack_require__(46284);
 // EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
 var end_state = __webpack_require__(70205);
 // EXTERNAL MODULE: ./lib/core/operations/step-properties.js
@@ -26585,9 +26669,9 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   zV: () => (/* binding */ checkClockSkew)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21405);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19209);
 /* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81695);
 /* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93547);
 /* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6122);
@@ -26675,7 +26759,8 @@ function checkVersionSkew(scope, probes, hosts) {
         const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, name, ({ version }) => version);
         if (installed.kind === 'unknown')
             return notMeasured('version-skew', host, 'k3s version', installed.why);
-        const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseOnOtherRelease */ .x)(scope.facts, host, installed.value);
+        const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .oldestOf */ .TW)(listReferenceServers(scope).map(({ nodeVersion }) => nodeVersion));
+        const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseOnOtherRelease */ .x)(host, installed.value, oldest);
         return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
 }
@@ -26684,7 +26769,7 @@ function compareWithServers(scope, probes, installation) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('version-skew');
     const versionOf = (server) => {
         const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, server.name, ({ version }) => version);
-        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(probed, null);
+        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(probed, null);
     };
     const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
     if (versions.length === 0 || !versions.every((version) => version !== null))
@@ -26692,7 +26777,7 @@ function compareWithServers(scope, probes, installation) {
     const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
     if (versions.every((version) => version === installed))
         return result('pass', [name], evidence);
-    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
+    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
     const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
     const joinsEtcd = scope.joining.some((host) => host.name === name);
@@ -27157,7 +27242,7 @@ function checkPath({ facts }, upgraded) {
         return [result('pass', [name], `${from} to ${to} is a supported step.`)];
     const edit = `${host.k3sVersion?.variable} in the inventory.`;
     return faults.map(({ kind, message, needsRestore = false }) => {
-        const fix = kind === 'downgrade' ? `Unless you mean to go back, correct ${edit}` : `Change ${edit}`;
+        const fix = kind === 'downgrade' && !needsRestore ? `Unless you mean to go back, correct ${edit}` : `Change ${edit}`;
         return { ...result('failure', [name], message, fix), isMandatory: needsRestore };
     });
 }
@@ -27518,14 +27603,15 @@ function adviseOnSkew(facts, name, installed) {
     const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
     return { fix, actions: [...reverts, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ, upgrade] };
 }
-function adviseOnOtherRelease(facts, { name, host, nodeVersion }, installed) {
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__/* .serverVersions */ .H)(facts).values());
-    if ((0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, oldest, true))
+function adviseOnOtherRelease(joining, installed, oldest) {
+    const { name, host, nodeVersion } = joining;
+    if ((0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, oldest, true) && (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, installed, true))
         return `After this change, declare the newer release for every node, and run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
-    if (nodeVersion !== installed)
+    const isAhead = joining.isUp('agent') && nodeVersion === installed && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(oldest, installed);
+    if (!isAhead)
         return `Install k3s ${oldest} on ${name}, and run this again.`;
     const downgrade = { kind: 'maintenance', mode: 'upgrade', host: name, ignorePreflight: ['upgrade-path'] };
-    return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, oldest)} for ${name}, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(downgrade)}, and then run this again.`;
+    return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, oldest)} for ${name}, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(downgrade)} before you run this again.`;
 }
 function adviseCatchingUp(facts, agent, version) {
     const { name, host } = agent;
@@ -45181,11 +45267,12 @@ async function checkWorkloads(servers, node, { ifUnready, acceptsStranded, taken
     });
     const seen = ifUnready === 'fails' ? { ...baseline, ...seenReady } : {};
     const failedPods = (0,finished_nodes/* findFailedPods */.pt)(snapshot, turn.finished, seen);
-    unready.push(...failedPods.map(({ description }) => description));
-    if (unready.length === 0)
+    const descriptions = [...unready, ...failedPods.map(({ description }) => description)];
+    const names = [...Map.groupBy(descriptions, (text) => text.split(' ', 2).join()).values()].map((all) => all.at(-1) ?? '');
+    if (names.length === 0)
         return { result: step_result.OK, snapshot };
-    progress(`Waiting for ${(0,pods_workloads/* listObjects */.L)(unready)}.`);
-    const result = (0,step_result/* failed */.g)(`These workloads are less ready than before ${node} was changed: ${(0,pods_workloads/* listObjects */.L)(unready)}`);
+    progress(`Waiting for ${(0,pods_workloads/* listObjects */.L)(names)}.`);
+    const result = (0,step_result/* failed */.g)(`These workloads are less ready than before ${node} was changed: ${(0,pods_workloads/* listObjects */.L)(names)}`);
     if (failedPods.length === 0)
         return { result, snapshot };
     return { result, snapshot, failedPods: Object.fromEntries(failedPods.map(({ key, before }) => [key, before])) };
@@ -47870,6 +47957,8 @@ async function releaseLock({ lock, outcome }) {
 
 // EXTERNAL MODULE: ./lib/core/plan/apply/pending-work.js
 var pending_work = __webpack_require__(37025);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/beginning.js
+var beginning = __webpack_require__(6948);
 // EXTERNAL MODULE: ./lib/engine/reconcile/clients.js
 var reconcile_clients = __webpack_require__(25417);
 // EXTERNAL MODULE: ./lib/core/messages/manual.js
@@ -48442,8 +48531,8 @@ function collectNotes({ steps, view, notes }) {
     ];
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 11 modules
-var next_steps = __webpack_require__(60966);
+// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
+var next_steps = __webpack_require__(46284);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(32541);
 // EXTERNAL MODULE: ./lib/core/state/observed/last-applied-record.js
@@ -48548,8 +48637,10 @@ async function recordHaltedUpgrade(run, upgrade) {
         return;
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
-    const hasFailedPods = run.outcome.failures.some((each) => each.kind === 'step' && each.step.action === 'await-workloads' && record?.finished.includes(each.step.host));
-    const failedLater = record && (hasFailedPods || (record.active === null && (0,progress/* findFailedNode */.zu)(facts))) ? record.target : null;
+    const hasFinishedNodeFailed = record?.active === null && (0,progress/* findFailedNode */.zu)(facts) !== undefined;
+    const isRecheck = ({ action, host }) => action === 'await-workloads' && host !== record?.active?.host;
+    const havePodsFailed = run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
+    const failedLater = hasFinishedNodeFailed || havePodsFailed ? (record?.target ?? null) : null;
     const failed = failedInRepair ?? failedLater;
     if (failed === null || !(await lock.verifyOrAbort()).ok)
         return;
@@ -48604,6 +48695,7 @@ function failUnlessWritten({ outcome }, result, attempt) {
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/execute-batch.js
+
 
 
 
@@ -48692,6 +48784,11 @@ async function executeStepsOfHost(run, batch, host, steps) {
             break;
         if (!result.ok && (await hasAgentGoneOffline(run, step))) {
             run.steps.discard(running);
+            const server = (0,beginning/* anyServerName */.pU)(run.view.facts());
+            const why = 'The pods on the finished nodes must still be ready.';
+            await executeStepsOfHost(run, batch, server, [
+                { action: 'await-workloads', ifUnready: 'fails', host: server, why },
+            ]);
             break;
         }
         run.steps.finish(running, result);
@@ -54850,7 +54947,7 @@ function checkUnfinishedMaintenance(facts, { workloads }) {
 function checkVersions(facts, { versions }) {
     const differences = (0,cluster_versions/* findVersionDifferences */.U)(facts, versions);
     return [
-        ...(0,cluster_versions/* findAgentsAhead */.$)(facts).map((found) => (0,fault/* error */.z3)('version-skew', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text)),
+        ...(0,cluster_versions/* findAgentsAhead */.$)(facts).map((found) => (0,fault/* errorFromAdvice */.tE)('version-skew', found.hosts, (0,finding/* findingToAdvice */.hr)(found))),
         ...differences.map((found) => (0,fault/* warning */.$e)('version-differs', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text)),
     ];
 }

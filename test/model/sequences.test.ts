@@ -33,3 +33,7 @@ test.each(seeds)('seed %i has no violation', { timeout: 120_000 }, async (seed) 
   const { violations, story } = process.env.FLEET_ROLE_SHRINK === '0' ? failure : await play(true);
   expect.fail([violations[0].message, ...story, replay].join('\n'));
 });
+
+test('a server whose join has failed gets a newer minor release only after a snapshot', async () => {
+  expect((await playSeed(13000799, false))?.violations).toBeUndefined();
+});

@@ -142,10 +142,12 @@ export function slowDeployment(name: string, initialDelaySeconds: number): objec
   return { metadata: { name }, spec: { replicas: 2, ...podTemplate(name, { readinessProbe }, { affinity }) } };
 }
 
-/** Its probe fails on a node that has this release of the stand-in, so that the pod turns unready 45 seconds later. */
+/** On a node that has this release of the stand-in, its probe passes ten more times, and so fails after 50 seconds. */
 export function daemonSetBrokenBy(name: string, release: string): object {
-  const exec = { command: ['/busybox', 'sh', '-c', '! /busybox grep -qF "$0" /host/k3s', release] };
-  const readinessProbe = { exec, periodSeconds: 5, failureThreshold: 9, timeoutSeconds: 30 };
+  const script =
+    '/busybox grep -qF "$0" /host/k3s || exit 0; echo >>/dev/shm/probes; [ $(/busybox wc -l </dev/shm/probes) -le 10 ]';
+  const exec = { command: ['/busybox', 'sh', '-c', script, release] };
+  const readinessProbe = { exec, periodSeconds: 5, failureThreshold: 1, timeoutSeconds: 30 };
   const container = { readinessProbe, volumeMounts: [{ name: 'bin', mountPath: '/host' }] };
   const volumes = [{ name: 'bin', hostPath: { path: '/usr/local/bin' } }];
   return { metadata: { name }, spec: podTemplate(name, container, { volumes }) };

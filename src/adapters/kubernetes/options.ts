@@ -27,6 +27,6 @@ export interface StepOptions extends ClusterOptions {
   readonly recovered: Map<string, number>;
   /** The ready pods that this run has seen on its finished nodes, by the keys of `groupPodsOnNodes`. */
   readonly seenReady: Record<string, number>;
-  /** The trials that the new release has passed in this run. */
+  /** The trials that the new release has had in this run. */
   readonly trials: Set<string>;
 }

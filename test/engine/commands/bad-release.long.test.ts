@@ -3,9 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { CRASHING, putDnsDeployment, putDnsPod, putPod, READY } from '../../adapters/kubernetes/objects.js';
 import type { Job, JobOptions } from '../../docs/on-github.js';
 import { minis } from '../../docs/samples/operator.js';
+import { plainTextOf } from '../../helpers/check-text.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { BreakingPods, type Damage } from '../../model/breaking-pods.js';
 import { powerOff } from '../../model/events.js';
+import { withMachine } from '../../model/fleet.js';
+import { withVersions } from '../../model/maintenance.js';
 import {
   FIX,
   failing,
@@ -47,7 +50,7 @@ async function setUp(damage: Partial<Damage> = {}, { macs = false, servers = 3 }
 
 /** The steps of a report's way back, as one clause. */
 function readWayBack(job: Job): string {
-  const [, steps] = /To (?:give this release up|go back|downgrade), (.*?)(?:: see|\.$)/m.exec(textOf(job)) ?? [];
+  const [, steps] = /To (?:give this release up|downgrade), (.*?)(?:: see|\.$)/m.exec(textOf(job)) ?? [];
   expect(steps, textOf(job)).toBeDefined();
   return steps;
 }
@@ -129,6 +132,23 @@ describe('an upgrade stops', SLOW, () => {
     const { apply } = await owner.merge(owner.unrelated, pods.options);
     expect([isGreen(apply), upgraded()]).toEqual([false, ['mini2', 'mini3']]);
   });
+
+  test.each(['uncordon', 'await-workloads'])(
+    'again after a run has ended at its step %s, although an apply came between',
+    async (action) => {
+      const { owner, pods, upgrade, upgraded } = await setUp({ delay: 0 });
+      pods.daemonSet('network', 'apps');
+      await upgrade({
+        beforeStep(state, step) {
+          if (step.action === action) process.listeners('SIGINT').at(-1)('SIGINT');
+          return state;
+        },
+      });
+      await owner.merge(owner.unrelated, pods.options);
+      const retry = await owner.on.manual({ mode: 'upgrade' }, pods.options);
+      expect([isGreen(retry), upgraded()], textOf(retry)).toEqual([false, ['mini2']]);
+    },
+  );
 
   test('at the first agent, and takes only the agents back from a minor release', async () => {
     const { owner, pods, upgrade, upgraded } = await setUp({ release: MINOR, onlyAgents: true });
@@ -310,6 +330,28 @@ describe('an agent that is a minor release ahead of the servers', SLOW, () => {
   });
 });
 
+describe('a promotion beside servers with another release', SLOW, () => {
+  const move = (owner: UpgradingOwner) => () => owner.session.run('move mini3 mini4');
+
+  test('gets no warning during an unfinished upgrade', async () => {
+    const owner = await upgradingOwner({ macs: false });
+    await owner.merge(owner.declare(PATCH), failing('drain', 'mini3'));
+    const { apply } = await owner.merge(move(owner));
+    expect([isGreen(apply), plainTextOf(apply.check)]).toEqual([true, expect.not.stringContaining('version-skew')]);
+  });
+
+  test('is refused for an agent that is ahead, with advice that lets it pass', async () => {
+    const owner = await upgradingOwner({ macs: false });
+    const { state } = owner.session;
+    owner.session.state = withMachine(state, 'mini4', { k3s: withVersions(state, MINOR).machines.mini4.k3s });
+    const { apply } = await owner.merge(move(owner));
+    const [, steps] = /Declare \S+ for mini4, (.*?) before you run this again/.exec(textOf(apply)) ?? [];
+    expect(steps, textOf(apply)).toBeDefined();
+    await follow(owner, steps);
+    expect(isGreen(await owner.on.manual({ mode: 'apply' }))).toBe(true);
+  });
+});
+
 describe('no override', SLOW, () => {
   test.each([true, false])('takes a server back to an earlier minor release (Macs: %s)', async (macs) => {
     const owner = await upgradingOwner({ macs });
@@ -321,6 +363,27 @@ describe('no override', SLOW, () => {
       expect(text.split('\n').find((line) => line.includes('may not read'))).not.toContain('ignore-preflight');
     }
     expect(owner.running()).toEqual(Array(5).fill(MINOR));
+  });
+
+  test.each([true, false])('lets a restart start an earlier minor release on a server (Macs: %s)', async (macs) => {
+    const owner = await upgradingOwner({ macs });
+    await owner.merge(owner.declare(MINOR));
+    const { state } = owner.session;
+    owner.session.state = withMachine(state, 'mini2', { k3s: { ...state.machines.mini2.k3s, installed: OLD } });
+    const run = await owner.on.manual({ mode: 'restart', host: 'mini2', 'ignore-preflight': 'version-skew' });
+    expect([textOf(run), owner.running()[1]]).toEqual([expect.stringMatching(/^Refused[\s\S]*restore the/), MINOR]);
+  });
+
+  test('lets a playbook install an earlier minor release on a server', async () => {
+    const owner = await upgradingOwner({ macs: false });
+    await owner.merge(owner.declare(MINOR));
+    await owner.merge(owner.declare(OLD));
+    const inputs = { command: 'ansible-playbook k3s.orchestration.site -i inventory.yml --limit "$FLEET_ROLE_HOST"' };
+    const run = await owner.on.manual(
+      { mode: 'restart', 'ignore-preflight': 'version-skew,token,command' },
+      { inputs },
+    );
+    expect(textOf(run)).toMatch(/^Refused[\s\S]*declares an older k3s[\s\S]*restore the/);
   });
 
   test('is offered or accepted for an image that an upgrade could not build', async () => {

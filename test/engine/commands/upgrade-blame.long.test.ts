@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import * as hostsModule from '#adapters/hosts/hosts.js';
-import { known } from '#core/state/observed/known.js';
+import { known, unknown } from '#core/state/observed/known.js';
 import type { Job, JobOptions } from '../../docs/on-github.js';
 import { withMachine } from '../../model/fleet.js';
 import {
@@ -214,4 +214,49 @@ describe.each([
     expect(text).toContain('If the new release is at fault');
     expect(text).not.toContain('k3s exits on');
   });
+});
+
+/** Replaces the hosts' answers to `inspectStart`. `answer` gets the request, and the function that it replaces. */
+const inspecting = (answer): JobOptions => ({
+  prepare() {
+    const hosts = vi.mocked(hostsModule.createHosts)(undefined as never, undefined as never);
+    const { inspectStart } = hosts;
+    hosts.inspectStart = (host, request, template) =>
+      answer(request, (changes = {}) => inspectStart(host, { ...request, ...changes }, template), host);
+  },
+});
+
+test.each([
+  ['unexpected status from HEAD request: 503 Service Unavailable', true],
+  ['net/http: TLS handshake timeout', true],
+  ['manifest unknown', false],
+])('on Macs, an image that fails three times with "%s" is tried again: %s', async (error, isRetried) => {
+  const owner = await upgradingOwner();
+  let failures = 0;
+  const registry = inspecting(async ({ builds }, inspect, { name }) => {
+    if (!builds || name !== 'mini4' || ++failures > 3) return inspect();
+    const { value } = await inspect({ builds: false });
+    return known({ ...value, image: { ...value.image, error } });
+  });
+  const { apply } = await owner.merge(owner.declare(PATCH), registry);
+  expect(isGreen(apply), textOf(apply)).toBe(isRetried);
+});
+
+test('a download that has failed for a minute blames its server, and not the version', async () => {
+  const owner = await upgradingOwner({ macs: false });
+  const down = inspecting(async (_, inspect) => {
+    const { value } = await inspect({ builds: false });
+    return known({ ...value, binary: { ...value.binary, obstacle: { kind: 'outage', why: 'HTTP 503' } } });
+  });
+  const text = textOf((await owner.merge(owner.declare(PATCH), down)).apply);
+  expect(text).toContain('That server has been down');
+  expect(text).not.toContain('Check k3s_version');
+});
+
+test("a failed rollback gives its restart's error as well as that of its staging", async () => {
+  const owner = await upgradingOwner({ macs: false });
+  owner.breakRelease(PATCH);
+  const slow = inspecting(async ({ step }, inspect) => (step.replacesFailed ? unknown('it timed out') : inspect()));
+  const { apply } = await owner.merge(owner.declare(PATCH), { ...slow, ...NO_ROLLBACK });
+  expect(textOf(apply)).toMatch(/it timed out\. .*injected failure/);
 });

@@ -12,7 +12,13 @@ import {
   type PodSnapshot,
   type WorkloadWait,
 } from '#core/state/pods/baseline.js';
-import { countReadyOnNodes, findFailedPods, groupPodsOnNodes, listTrials } from '#core/state/pods/finished-nodes.js';
+import {
+  countReadyOnNodes,
+  describeFailures,
+  findFailedPods,
+  groupPodsOnNodes,
+  listTrials,
+} from '#core/state/pods/finished-nodes.js';
 import { isActivePod, listObjects, type Pod } from '#core/state/pods/workloads.js';
 import { despiteOutage } from '../kubectl/api-outage.js';
 import type { Servers } from '../kubectl/failover.js';
@@ -48,8 +54,7 @@ export async function awaitWorkloads(
   options: StepOptions,
 ): Promise<StepResult> {
   const { ifUnready, takenOut, turn = NO_TURN } = step;
-  const { recovered, seenReady, trials } = options;
-  const nodes = [...turn.finished, node];
+  const { recovered, seenReady } = options;
   // On the way back, any workload may depend on a node that still has the bad release. The last node's wait decides.
   const mayPostpone = turn.unrepaired.length > 0 && !turn.hasNewRelease;
   const patienceEndsAt = runningTime(options) + TRIAL_SECONDS * 1000;
@@ -64,23 +69,25 @@ export async function awaitWorkloads(
     }
     if (ifUnready === 'skips' || (baseline === null && Object.keys(seenReady).length === 0)) return OK;
     last = await checkWorkloads(servers, node, step, baseline ?? {}, options);
+    // While the release visibly breaks pods on a later node, pods that are merely starting get a minute.
     const isReleaseAtWork = mayPostpone && last.snapshot?.pods.some((pod) => isFailingOn(pod, turn.unrepaired));
     return isReleaseAtWork && runningTime(options) >= patienceEndsAt ? OK : last.result;
   };
   let result = await poll(options.stepTimeoutSeconds, options, check);
   if (mayPostpone && !result.ok && result.hasTimedOut) result = OK;
 
+  if (result.ok && ifUnready === 'fails' && step.turn && last.snapshot) {
+    const needsTrial = rememberPods(node, turn, { ...baseline, ...seenReady }, last.snapshot, options);
+    if (needsTrial) result = await holdTrial(check, options);
+    // The run goes on without a laptop that has fallen asleep during its trial, so the next agent needs one.
+    if (!result.ok) options.trials.clear();
+  }
+
+  // The next node's baseline starts from the kube-system Deployments that this wait has seen ready.
   recovered.clear();
-  if (result.ok && ifUnready === 'fails' && last.snapshot !== undefined) {
-    const known = { ...baseline, ...seenReady };
-    const groups = groupPodsOnNodes(last.snapshot, nodes);
-    const due = turn.hasNewRelease ? listTrials(groups, known, node, last.snapshot) : [];
-    if (step.turn !== undefined) Object.assign(seenReady, countReadyOnNodes(groups, known));
-    if (Object.keys(known).length > 0 && due.some((each) => !trials.has(each)))
-      result = await holdTrial(check, options);
-    for (const each of result.ok ? due : []) trials.add(each);
-    for (const [key, count] of Object.entries(result.ok ? (baseline ?? {}) : {}))
-      if (turn.unrepaired.length > 0 || isSystemDeployment(key)) recovered.set(key, count);
+  if (result.ok && ifUnready === 'fails') {
+    for (const [key, count] of Object.entries(baseline ?? {}))
+      if (isSystemDeployment(key) || turn.unrepaired.length > 0) recovered.set(key, count);
   }
 
   // The next run would otherwise take these pods for ones that never worked, and go on.
@@ -93,6 +100,22 @@ export async function awaitWorkloads(
 
 const isFailingOn = (pod: Pod, nodes: readonly string[]): boolean =>
   nodes.includes(pod.node) && isActivePod(pod) && !pod.ready;
+
+/** Adds the ready pods on this node and the finished ones to `seenReady`. Returns whether the release needs a trial. */
+function rememberPods(
+  node: string,
+  { finished, hasNewRelease }: Turn,
+  known: Baseline,
+  snapshot: PodSnapshot,
+  { seenReady, trials }: StepOptions,
+): boolean {
+  const groups = groupPodsOnNodes(snapshot, [...finished, node]);
+  Object.assign(seenReady, countReadyOnNodes(groups, known));
+  if (!hasNewRelease || Object.keys(known).length === 0) return false;
+  const due = listTrials(groups, known, node, snapshot).filter((each) => !trials.has(each));
+  for (const each of due) trials.add(each);
+  return due.length > 0;
+}
 
 /** Passes once `check` has passed for a minute on end. A pod in a crash loop is ready between its crashes. */
 async function holdTrial(check: () => Promise<StepResult>, options: StepOptions): Promise<StepResult> {
@@ -133,10 +156,10 @@ async function checkWorkloads(
   });
   const seen = ifUnready === 'fails' ? { ...baseline, ...seenReady } : {};
   const failedPods = findFailedPods(snapshot, turn.finished, seen);
-  unready.push(...failedPods.map(({ description }) => description));
-  if (unready.length === 0) return { result: OK, snapshot };
-  progress(`Waiting for ${listObjects(unready)}.`);
-  const result = failed(`These workloads are less ready than before ${node} was changed: ${listObjects(unready)}`);
+  const names = describeFailures(failedPods, unready);
+  if (names.length === 0) return { result: OK, snapshot };
+  progress(`Waiting for ${listObjects(names)}.`);
+  const result = failed(`These workloads are less ready than before ${node} was changed: ${listObjects(names)}`);
   if (failedPods.length === 0) return { result, snapshot };
   return { result, snapshot, failedPods: Object.fromEntries(failedPods.map(({ key, before }) => [key, before])) };
 }

@@ -35,7 +35,8 @@ function checkPath({ facts }: Scope, upgraded: HostFacts): readonly CheckResult[
   if (faults.length === 0) return [result('pass', [name], `${from} to ${to} is a supported step.`)];
   const edit = `${host.k3sVersion?.variable} in the inventory.`;
   return faults.map(({ kind, message, needsRestore = false }) => {
-    const fix = kind === 'downgrade' ? `Unless you mean to go back, correct ${edit}` : `Change ${edit}`;
+    const fix =
+      kind === 'downgrade' && !needsRestore ? `Unless you mean to go back, correct ${edit}` : `Change ${edit}`;
     return { ...result('failure', [name], message, fix), isMandatory: needsRestore };
   });
 }

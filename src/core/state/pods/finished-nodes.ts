@@ -10,7 +10,7 @@
 
 import { type Baseline, countReady, groupPodsByWorkload, type PodSnapshot } from './baseline.js';
 import { hasServerLabel } from './node-changes.js';
-import { describeUnready, isEvictable, type Pod } from './workloads.js';
+import { describeUnready, isEvictable, listObjects, type Pod } from './workloads.js';
 
 /** Pods by `KIND NAMESPACE/NAME on NODE`. A baseline can hold counts under the same keys. */
 type PodsOnNodes = ReadonlyMap<string, readonly Pod[]>;
@@ -34,12 +34,20 @@ export function countReadyOnNodes(groups: PodsOnNodes, known: Baseline): Baselin
   return Object.fromEntries(counts.filter(([key, count]) => count > 0 && workloads.has(workloadOf(key))));
 }
 
+/** A workload's pods on one finished node, which were ready and have failed. */
+interface FailedPods {
+  readonly key: string;
+  /** How many were ready. */
+  readonly before: number;
+  readonly example: Pod;
+}
+
 /** The workloads whose pods on a `finished` node were ready in `seen`, and are still there but no longer ready. */
 export function findFailedPods(
   snapshot: PodSnapshot,
   finished: readonly string[],
   seen: Baseline,
-): readonly { readonly key: string; readonly before: number; readonly description: string }[] {
+): readonly FailedPods[] {
   // An application may be unready because its database is on a sleeping laptop. Only a shared namespace hints at that.
   const asleep = snapshot.nodes.flatMap(({ name, ready }) => (ready ? [] : name));
   const databases = snapshot.pods.filter(({ node, claims }) => claims.length > 0 && asleep.includes(node));
@@ -47,13 +55,22 @@ export function findFailedPods(
   return [...groupPodsOnNodes(snapshot, finished)].flatMap(([key, pods]) => {
     const [before = 0, example] = [seen[key], pods.find(({ ready }) => !ready)];
     if (example === undefined || countReady(pods) >= before || mayWait(example)) return [];
-    return { key, before, description: `${workloadOf(key)} (${describeUnready(example)})` };
+    return { key, before, example };
   });
 }
 
+/** Names each workload once. `shortfalls` describe those that have not reached the baseline of the node in progress. */
+export function describeFailures(failed: readonly FailedPods[], shortfalls: readonly string[]): readonly string[] {
+  const byWorkload = Map.groupBy(failed, ({ key }) => workloadOf(key));
+  const own = [...byWorkload].map(
+    ([name, all]) => `${name} (${listObjects(all.map(({ example }) => describeUnready(example)))})`,
+  );
+  return [...own, ...shortfalls.filter((text) => !byWorkload.has(text.split(' ', 2).join(' ')))];
+}
+
 /**
- * Names the trials that a minute's watch would be now, after `node` has got a new release. The first server and the
- * first agent each get one. A drained node has few pods, however, so the first pods that move to such a node get another.
+ * The trials that are due after `node` has got a new release, unless the run has held them already. The first server and
+ * the first agent each get one. A drained node has few pods, however, so the first pods that move to one get another.
  */
 export function listTrials(
   groups: PodsOnNodes,

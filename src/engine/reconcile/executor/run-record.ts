@@ -12,7 +12,7 @@ import { unguardedServers } from '#core/plan/plan.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import { storedWork } from '#core/state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '#core/state/observed/last-applied-record.js';
-import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { currentMaintenance, ownMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { findFailedNode, formatHalted } from '#core/state/upgrade/progress.js';
 import { observe } from '../observe/observe-cluster.js';
 import { replaceRestoredRecord } from '../recovery/restored-record.js';
@@ -79,7 +79,8 @@ export async function recordHaltedUpgrade(run: ClusterRun, upgrade: NodeUpgrade 
   const hasFinishedNodeFailed = record?.active === null && findFailedNode(facts) !== undefined;
   // The pods of the finished nodes are also checked outside any node's turn, after a laptop has fallen asleep.
   const isRecheck = ({ action, host }: Step): boolean => action === 'await-workloads' && host !== record?.active?.host;
-  const havePodsFailed = run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
+  const havePodsFailed =
+    ownMaintenance(facts) !== null && run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
   const failedLater = hasFinishedNodeFailed || havePodsFailed ? (record?.target ?? null) : null;
   const failed = failedInRepair ?? failedLater;
   if (failed === null || !(await lock.verifyOrAbort()).ok) return;

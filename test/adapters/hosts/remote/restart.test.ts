@@ -12,3 +12,9 @@ test('a restart does not begin if its deadline could come between the stop and t
   await expect(runRestart({ run }, 'restart', { deadline: Date.now() + 60_000 })).rejects.toThrow('too slowly');
   expect(run).not.toHaveBeenCalled();
 });
+
+test('the copy of a large SQLite database gets 15 minutes', async () => {
+  const run = vi.fn();
+  await runRestart({ run }, 'restart', { backsUp: true });
+  expect(run.mock.calls[0][2]).toBe(895);
+});

@@ -86,6 +86,14 @@ test.each([
   expect(sleep.mock.calls.map(([milliseconds]) => milliseconds / 1000)).toEqual(pauses);
 });
 
+test.each([
+  [503, 'outage'],
+  [404, undefined],
+])('after HTTP %i, the cause is %s', async (code, cause) => {
+  const { url } = await serve(status(code));
+  expect((await download(url, { maxBytes: 9, sleep: vi.fn() })).cause).toBe(cause);
+});
+
 test('a redirect is relative to the one before it', async () => {
   const { url, paths } = await serve(status(302, { location: '/a/b' }), status(307, { location: 'c?d=%2B' }), ok);
   expect([await get(url), paths]).toEqual(['binary', ['/v1/k3s', '/a/b', '/a/c?d=%2B']]);

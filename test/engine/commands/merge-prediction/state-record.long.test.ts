@@ -212,6 +212,19 @@ describe('after a release has failed', SLOW, () => {
   });
 });
 
+test.each([true, false])(
+  'an agent that was merged without k3s makes the next check red (Macs: %s)',
+  SLOW,
+  async (macs) => {
+    const { on, operator, merge, declare } = await upgradingOwner({ macs });
+    operator.addMachine('mini6');
+    await merge(() => operator.declare('agent', 'mini6'));
+    await on.nightly();
+    const { plan, apply } = await merge(declare(PATCH));
+    expect([isGreen(plan), isGreen(apply)], textOf(plan)).toEqual([false, false]);
+  },
+);
+
 describe('a laptop that sleeps', SLOW, () => {
   test('through an upgrade is named by the next check', async () => {
     const { operator, push, merge, declare, unrelated } = await upgradingOwner();

@@ -34,7 +34,14 @@ export function badReleaseNotes(facts: Facts, workloads: Workloads | null): read
       ? adviseGoingBack(facts, upgrade, targetVersionOf, '').text
       : describeWayBack(facts, record, upgrade, host);
     const cause = `k3s ${host.nodeVersion} has probably broken ${listObjects(broken)}, which has no ready pod on ${listOf(hosts)}.`;
-    return [{ code: 'bad-release', message: `${cause} To go back, ${wayBack}`, hosts: namesOf(hosts), remedy: MANUAL }];
+    return [
+      {
+        code: 'bad-release',
+        message: `${cause} To give this release up, ${wayBack}`,
+        hosts: namesOf(hosts),
+        remedy: MANUAL,
+      },
+    ];
   }
   return [];
 }

@@ -23991,8 +23991,9 @@ function describeWayBack(facts, record, upgrade, broken) {
         return `see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
     let affected = [failed, ...unfinished];
     if (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined) {
+        const upgraded = facts.hosts.filter((host) => record?.finished.includes(host.name) ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, failed.nodeVersion));
         const keepsServers = findServerNeedingRestore(facts, () => previous) !== undefined;
-        affected = [...affected, ...facts.hosts.filter((host) => !(host.hasServer && keepsServers))];
+        affected = [...affected, ...upgraded.filter((host) => !(host.hasServer && keepsServers))];
     }
     const [first, ...others] = [...new Set(affected)].filter(({ entry }) => !entry.leaving);
     const isLimitedToAgents = !affected.some((host) => host.hasServer) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(failed) !== '';
@@ -35223,6 +35224,7 @@ function selectDue(leaving, { budgets, otherNodes }) {
 /* harmony export */   BH: () => (/* binding */ countReadyOnNodes),
 /* harmony export */   Rc: () => (/* binding */ workloadOf),
 /* harmony export */   Y_: () => (/* binding */ groupPodsOnNodes),
+/* harmony export */   ng: () => (/* binding */ describeFailures),
 /* harmony export */   pt: () => (/* binding */ findFailedPods),
 /* harmony export */   uO: () => (/* binding */ listTrials)
 /* harmony export */ });
@@ -35234,7 +35236,8 @@ function selectDue(leaving, { budgets, otherNodes }) {
 
 const workloadOf = (key) => key.replace(/ on .*/, '');
 function groupPodsOnNodes(snapshot, nodes) {
-    const awake = new Set(snapshot.nodes.flatMap(({ name, ready }) => (ready && nodes.includes(name) ? name : [])));
+    const wanted = new Set(nodes);
+    const awake = new Set(snapshot.nodes.flatMap(({ name, ready }) => (ready && wanted.has(name) ? name : [])));
     const groups = [...(0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .groupPodsByWorkload */ .G)(snapshot, '')].flatMap(([key, pods]) => {
         const counted = pods.filter(({ node }) => awake.has(node));
         return [...Map.groupBy(counted, ({ node }) => `${workloadOf(key)} on ${node}`)];
@@ -35254,8 +35257,13 @@ function findFailedPods(snapshot, finished, seen) {
         const [before = 0, example] = [seen[key], pods.find(({ ready }) => !ready)];
         if (example === undefined || (0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .countReady */ .vo)(pods) >= before || mayWait(example))
             return [];
-        return { key, before, description: `${workloadOf(key)} (${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .describeUnready */ .On)(example)})` };
+        return { key, before, example };
     });
+}
+function describeFailures(failed, shortfalls) {
+    const byWorkload = Map.groupBy(failed, ({ key }) => workloadOf(key));
+    const own = [...byWorkload].map(([name, all]) => `${name} (${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)(all.map(({ example }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .describeUnready */ .On)(example)))})`);
+    return [...own, ...shortfalls.filter((text) => !byWorkload.has(text.split(' ', 2).join(' ')))];
 }
 function listTrials(groups, seen, node, { nodes }) {
     const servers = new Set(nodes.flatMap(({ name, labels }) => ((0,_node_changes_js__WEBPACK_IMPORTED_MODULE_1__/* .hasServerLabel */ .o6)(labels) ? name : [])));
@@ -36284,12 +36292,13 @@ function describeTurn(facts, host) {
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .ownMaintenance */ .wI)(facts);
     if (record === null)
         return null;
-    const listNodes = (names, test = (_) => true) => facts.hosts.flatMap((each) => (names.includes(each.name) && test(each) ? (each.host.nodeName ?? []) : []));
+    const [finished, pending] = [new Set(record.finished), new Set(record.target === null ? [] : record.pending)];
+    const listNodes = (test) => facts.hosts.filter(test).flatMap((each) => each.host.nodeName ?? []);
     const isGivenUp = (each) => runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-    const later = record.target === null ? [] : record.pending.filter((name) => name !== host.name);
+    const isLater = (each) => each !== host && pending.has(each.name) && each.isInService;
     return {
-        finished: listNodes(record.finished),
-        unrepaired: listNodes(later, (each) => each.isInService && !each.isTakenOut && isGivenUp(each)),
+        finished: listNodes(({ name }) => finished.has(name)),
+        unrepaired: listNodes((each) => isLater(each) && !each.isTakenOut && isGivenUp(each)),
         hasNewRelease: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion),
     };
 }
@@ -45185,8 +45194,7 @@ const TRIAL_SECONDS = 60;
 const TRIAL_POLL_SECONDS = 10;
 async function awaitWorkloads(servers, node, step, options) {
     const { ifUnready, takenOut, turn = NO_TURN } = step;
-    const { recovered, seenReady, trials } = options;
-    const nodes = [...turn.finished, node];
+    const { recovered, seenReady } = options;
     const mayPostpone = turn.unrepaired.length > 0 && !turn.hasNewRelease;
     const patienceEndsAt = (0,running_time/* runningTime */.XX)(options) + TRIAL_SECONDS * 1000;
     let baseline;
@@ -45207,19 +45215,17 @@ async function awaitWorkloads(servers, node, step, options) {
     let result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, check);
     if (mayPostpone && !result.ok && result.hasTimedOut)
         result = step_result.OK;
-    recovered.clear();
-    if (result.ok && ifUnready === 'fails' && last.snapshot !== undefined) {
-        const known = { ...baseline, ...seenReady };
-        const groups = (0,finished_nodes/* groupPodsOnNodes */.Y_)(last.snapshot, nodes);
-        const due = turn.hasNewRelease ? (0,finished_nodes/* listTrials */.uO)(groups, known, node, last.snapshot) : [];
-        if (step.turn !== undefined)
-            Object.assign(seenReady, (0,finished_nodes/* countReadyOnNodes */.BH)(groups, known));
-        if (Object.keys(known).length > 0 && due.some((each) => !trials.has(each)))
+    if (result.ok && ifUnready === 'fails' && step.turn && last.snapshot) {
+        const needsTrial = rememberPods(node, turn, { ...baseline, ...seenReady }, last.snapshot, options);
+        if (needsTrial)
             result = await holdTrial(check, options);
-        for (const each of result.ok ? due : [])
-            trials.add(each);
-        for (const [key, count] of Object.entries(result.ok ? (baseline ?? {}) : {}))
-            if (turn.unrepaired.length > 0 || (0,pods_baseline/* isSystemDeployment */.zy)(key))
+        if (!result.ok)
+            options.trials.clear();
+    }
+    recovered.clear();
+    if (result.ok && ifUnready === 'fails') {
+        for (const [key, count] of Object.entries(baseline ?? {}))
+            if ((0,pods_baseline/* isSystemDeployment */.zy)(key) || turn.unrepaired.length > 0)
                 recovered.set(key, count);
     }
     if (!result.ok && last.failedPods)
@@ -45231,6 +45237,16 @@ async function awaitWorkloads(servers, node, step, options) {
     return removed.ok ? result : removed;
 }
 const isFailingOn = (pod, nodes) => nodes.includes(pod.node) && (0,pods_workloads/* isActivePod */.OV)(pod) && !pod.ready;
+function rememberPods(node, { finished, hasNewRelease }, known, snapshot, { seenReady, trials }) {
+    const groups = (0,finished_nodes/* groupPodsOnNodes */.Y_)(snapshot, [...finished, node]);
+    Object.assign(seenReady, (0,finished_nodes/* countReadyOnNodes */.BH)(groups, known));
+    if (!hasNewRelease || Object.keys(known).length === 0)
+        return false;
+    const due = (0,finished_nodes/* listTrials */.uO)(groups, known, node, snapshot).filter((each) => !trials.has(each));
+    for (const each of due)
+        trials.add(each);
+    return due.length > 0;
+}
 async function holdTrial(check, options) {
     let [steadySeconds, lastFailure] = [-TRIAL_POLL_SECONDS, step_result.OK];
     const checkSteady = async () => {
@@ -45267,8 +45283,7 @@ async function checkWorkloads(servers, node, { ifUnready, acceptsStranded, taken
     });
     const seen = ifUnready === 'fails' ? { ...baseline, ...seenReady } : {};
     const failedPods = (0,finished_nodes/* findFailedPods */.pt)(snapshot, turn.finished, seen);
-    const descriptions = [...unready, ...failedPods.map(({ description }) => description)];
-    const names = [...Map.groupBy(descriptions, (text) => text.split(' ', 2).join()).values()].map((all) => all.at(-1) ?? '');
+    const names = (0,finished_nodes/* describeFailures */.ng)(failedPods, unready);
     if (names.length === 0)
         return { result: step_result.OK, snapshot };
     progress(`Waiting for ${(0,pods_workloads/* listObjects */.L)(names)}.`);
@@ -48639,7 +48654,7 @@ async function recordHaltedUpgrade(run, upgrade) {
     const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
     const hasFinishedNodeFailed = record?.active === null && (0,progress/* findFailedNode */.zu)(facts) !== undefined;
     const isRecheck = ({ action, host }) => action === 'await-workloads' && host !== record?.active?.host;
-    const havePodsFailed = run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
+    const havePodsFailed = (0,maintenance_progress/* ownMaintenance */.wI)(facts) !== null && run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
     const failedLater = hasFinishedNodeFailed || havePodsFailed ? (record?.target ?? null) : null;
     const failed = failedInRepair ?? failedLater;
     if (failed === null || !(await lock.verifyOrAbort()).ok)

@@ -6,7 +6,7 @@ import { minis } from '../../docs/samples/operator.js';
 import { plainTextOf } from '../../helpers/check-text.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { BreakingPods, type Damage } from '../../model/breaking-pods.js';
-import { powerOff } from '../../model/events.js';
+import { powerOff, reconnect } from '../../model/events.js';
 import { withMachine } from '../../model/fleet.js';
 import { withVersions } from '../../model/maintenance.js';
 import {
@@ -303,6 +303,18 @@ describe('a status', SLOW, () => {
     pods.slowDownNextPull(900);
     expect([isGreen(await upgrade()), isGreen(await status())]).toEqual([false, true]);
   });
+});
+
+test('a slow pull on a laptop that catches up takes no server back', SLOW, async () => {
+  const { owner, pods, upgrade } = await setUp({ delay: Number.POSITIVE_INFINITY });
+  owner.operator.happen(powerOff, 'mini5');
+  await upgrade();
+  owner.operator.happen(reconnect, 'mini5');
+  await owner.on.nightly(pods.options);
+  pods.deploy('web', 'mini5');
+  pods.slowDownNextPull(900);
+  const { apply } = await owner.merge(owner.unrelated, pods.options);
+  expect(readWayBack(apply)).toContain(`declare ${OLD} again for mini5 only`);
 });
 
 describe('an agent that is a minor release ahead of the servers', SLOW, () => {

@@ -19,7 +19,8 @@ export const workloadOf = (key: string): string => key.replace(/ on .*/, '');
 
 /** A node that has gone to sleep is left out. */
 export function groupPodsOnNodes(snapshot: PodSnapshot, nodes: readonly string[]): PodsOnNodes {
-  const awake = new Set(snapshot.nodes.flatMap(({ name, ready }) => (ready && nodes.includes(name) ? name : [])));
+  const wanted = new Set(nodes);
+  const awake = new Set(snapshot.nodes.flatMap(({ name, ready }) => (ready && wanted.has(name) ? name : [])));
   const groups = [...groupPodsByWorkload(snapshot, '')].flatMap(([key, pods]) => {
     const counted = pods.filter(({ node }) => awake.has(node));
     return [...Map.groupBy(counted, ({ node }) => `${workloadOf(key)} on ${node}`)];

@@ -184,14 +184,15 @@ export function continuesOnApply(facts: Facts): boolean {
 export function describeTurn(facts: Facts, host: HostFacts): Turn | null {
   const record = ownMaintenance(facts);
   if (record === null) return null;
-  const listNodes = (names: readonly string[], test = (_: HostFacts) => true): readonly string[] =>
-    facts.hosts.flatMap((each) => (names.includes(each.name) && test(each) ? (each.host.nodeName ?? []) : []));
+  const [finished, pending] = [new Set(record.finished), new Set(record.target === null ? [] : record.pending)];
+  const listNodes = (test: (each: HostFacts) => boolean): readonly string[] =>
+    facts.hosts.filter(test).flatMap((each) => each.host.nodeName ?? []);
   const isGivenUp = (each: HostFacts): boolean =>
     runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-  const later = record.target === null ? [] : record.pending.filter((name) => name !== host.name);
+  const isLater = (each: HostFacts): boolean => each !== host && pending.has(each.name) && each.isInService;
   return {
-    finished: listNodes(record.finished),
-    unrepaired: listNodes(later, (each) => each.isInService && !each.isTakenOut && isGivenUp(each)),
+    finished: listNodes(({ name }) => finished.has(name)),
+    unrepaired: listNodes((each) => isLater(each) && !each.isTakenOut && isGivenUp(each)),
     hasNewRelease: isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion),
   };
 }

@@ -88,9 +88,12 @@ export function describeWayBack(
   // The hosts that still wait would get the release next, so the edit has to cover them too.
   let affected = [failed, ...unfinished];
   if (broken !== undefined || findNodeAwaitingWorkloads(facts) !== undefined) {
-    // Pods move between the nodes, so any node with the release may break them. Servers keep it only to avoid a restore.
+    // Pods move, so any node that this upgrade has finished may break them. Servers stay only to avoid a restore.
+    const upgraded = facts.hosts.filter(
+      (host) => record?.finished.includes(host.name) ?? runsVersion(host, failed.nodeVersion),
+    );
     const keepsServers = findServerNeedingRestore(facts, () => previous) !== undefined;
-    affected = [...affected, ...facts.hosts.filter((host) => !(host.hasServer && keepsServers))];
+    affected = [...affected, ...upgraded.filter((host) => !(host.hasServer && keepsServers))];
   }
   const [first, ...others] = [...new Set(affected)].filter(({ entry }) => !entry.leaving);
   const isLimitedToAgents = !affected.some((host) => host.hasServer) && targetVersionOf(failed) !== '';

@@ -5,7 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** These scenarios leave the CPU idle for much of their time, while they wait for etcd, a Lease or a pod. */
 const WAITING: Readonly<Record<string, number>> = {
-  'maintenance-systemd': 1003,
+  'maintenance-systemd': 1700,
   lifecycle: 700,
   recover: 692,
   upgrade: 450,

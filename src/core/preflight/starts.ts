@@ -36,7 +36,7 @@ export function checkInspections(starts: readonly Start[]): readonly CheckResult
   });
 }
 
-/** A repair normally waives a failed check, as an override does. Neither can install a release that could not be built or downloaded. */
+/** Neither a repair nor an override can install a release that could not be built or downloaded. */
 export function requireRelease({ version }: Pick<Start, 'version'>, result: CheckResult): CheckResult {
   return version === undefined ? result : { ...result, bindsRepair: true, isMandatory: true };
 }

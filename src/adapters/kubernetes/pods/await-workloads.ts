@@ -1,5 +1,5 @@
-// Waits until a node's workloads are as ready as before its drain. If a Deployment had two ready pods, one of them on the
-// node, the wait ends when it has two once more. In a restart or an upgrade, it covers the finished nodes too.
+// Waits until a node's workloads are as ready as before its drain. If a Deployment had two ready pods, one of them on
+// the node, the wait ends when it has two once more. In a restart or an upgrade, it covers the finished nodes too.
 
 import { runningTime } from '#adapters/os/running-time.js';
 import type { Turn } from '#core/operations/step.js';

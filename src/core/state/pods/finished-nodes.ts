@@ -70,8 +70,8 @@ export function describeFailures(failed: readonly FailedPods[], shortfalls: read
 }
 
 /**
- * The trials that are due after `node` has got a new release, unless the run has held them already. The first server and
- * the first agent each get one. A drained node has few pods, however, so the first pods that move to one get another.
+ * The trials that are due after `node` has got a new release, unless the run has held them already. The first server
+ * and the first agent each get one. A drained node has few pods, so the first pods that move to one get another.
  */
 export function listTrials(
   groups: PodsOnNodes,

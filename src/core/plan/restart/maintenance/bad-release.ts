@@ -1,8 +1,8 @@
 // A release can leave every Node Ready and still break its pods. After an upgrade has stopped for that, a status and a
 // drift check report the release as long as a DaemonSet shows the damage.
 //
-// For example, the DaemonSet of the network plugin fails on n2, the only node with v1.35.6. It was ready there before the
-// upgrade, so the release is the likely cause.
+// For example, the DaemonSet of the network plugin fails on n2, the only node with v1.35.6. It was ready there before
+// the upgrade, so the release is the likely cause.
 
 import type { Note } from '#core/operations/refusal.js';
 import { MANUAL } from '#core/operations/remedy.js';

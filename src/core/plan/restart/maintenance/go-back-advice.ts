@@ -38,7 +38,7 @@ import { isSafeToRollBack } from './roll-back.js';
 import { listUnfinishedHosts } from './select-hosts.js';
 
 // The advice on giving up a k3s release whose upgrade has not finished. It names the way that loses least:
-// - If the release does not start on an agent, the unfinished agents alone go back, and the servers keep the new release.
+// - If the release does not start on an agent, the unfinished agents alone go back, and the servers keep it.
 // - If a patch release has failed on a server, or has broken pods, all nodes go back in place.
 // - If a server has run a new minor release, the operator restores a backup, or declares a later release with a fix.
 //

@@ -4729,10 +4729,9 @@ function findVersionDifferences(facts, versions) {
     });
 }
 const findOldestServerVersion = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_11__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__/* .serverVersions */ .H)(facts).values()));
-const isNewerMinor = (one, other) => ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(one) ?? 0) > ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(other) ?? Infinity);
 function isAhead(facts, host) {
     const isAgent = host.isUp('agent') && !host.entry.leaving;
-    return isAgent && isNewerMinor(host.nodeVersion, findOldestServerVersion(facts));
+    return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
 }
 function findAgentsAhead(facts) {
     const oldest = findOldestServerVersion(facts);
@@ -4740,7 +4739,7 @@ function findAgentsAhead(facts) {
     return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
         const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
         const [hosts, upgrade] = [(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group), { kind: 'maintenance', mode: 'upgrade' }];
-        if (facts.hosts.some((host) => host.hasServer && isNewerMinor(host.declaredVersion, host.nodeVersion)))
+        if (facts.hosts.some((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isNewerMinor */ .jO)(host.declaredVersion, host.nodeVersion)))
             return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', upgrade), hosts };
         const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(oldest));
         const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}, and ` : '';
@@ -11273,6 +11272,7 @@ function withWarnings(candidate, warnings) {
 /* harmony export */   TW: () => (/* binding */ oldestOf),
 /* harmony export */   UM: () => (/* binding */ isOlderThan),
 /* harmony export */   YM: () => (/* binding */ compareK3sVersions),
+/* harmony export */   jO: () => (/* binding */ isNewerMinor),
 /* harmony export */   l7: () => (/* binding */ releaseOf),
 /* harmony export */   nq: () => (/* binding */ OLDEST_SUPPORTED),
 /* harmony export */   oG: () => (/* binding */ minorReleaseOf)
@@ -11316,6 +11316,9 @@ function minorReleaseOf(text) {
 }
 function releaseOf(version) {
     return parseK3sVersion(version)?.revision === null ? `${version}+k3s1` : version;
+}
+function isNewerMinor(one, other) {
+    return (minorReleaseOf(one) ?? 0) > (minorReleaseOf(other) ?? Infinity);
 }
 
 
@@ -35250,6 +35253,8 @@ function countReadyOnNodes(groups, known) {
     return Object.fromEntries(counts.filter(([key, count]) => count > 0 && workloads.has(workloadOf(key))));
 }
 function findFailedPods(snapshot, finished, seen) {
+    if (finished.length === 0)
+        return [];
     const asleep = snapshot.nodes.flatMap(({ name, ready }) => (ready ? [] : name));
     const databases = snapshot.pods.filter(({ node, claims }) => claims.length > 0 && asleep.includes(node));
     const mayWait = (pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isEvictable */ .ex)(pod) && databases.some((each) => each.namespace === pod.namespace);
@@ -54087,7 +54092,7 @@ function checkNewAgents(scope, starts, probes) {
             return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
         }
         const installed = findInstalledRelease(host, starts, probes);
-        if (((0,k3s_version/* minorReleaseOf */.oG)(installed) ?? 0) <= ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? Infinity))
+        if (!(0,k3s_version/* isNewerMinor */.jO)(installed, oldest))
             return [];
         const behind = scope.joining.find((each) => each.node?.version === oldest);
         const advice = (host.isMember ? (0,skew/* adviseOnSkew */.o)(facts, name, installed) : null) ??

@@ -67,3 +67,8 @@ export function minorReleaseOf(text: string): number | null {
 export function releaseOf(version: string): string {
   return parseK3sVersion(version)?.revision === null ? `${version}+k3s1` : version;
 }
+
+/** Whether `one` belongs to a later minor release than `other`. False if either names no minor release. */
+export function isNewerMinor(one: string, other: string): boolean {
+  return (minorReleaseOf(one) ?? 0) > (minorReleaseOf(other) ?? Infinity);
+}

@@ -23,20 +23,24 @@ const MINOR_FIX = 'v1.35.5+k3s1';
 /** What the model's k3s logs when it exits. */
 const CRASH = 'no space left on device';
 
-/** The host answers, and reports why it lacks the release. The model's hook can only fail the whole inspection. */
-const NO_REGISTRY: JobOptions = {
+/** Replaces the hosts' answers to `inspectStart`. `answer` gets the request, and the function that it replaces. */
+const inspecting = (answer): JobOptions => ({
   prepare() {
     const hosts = vi.mocked(hostsModule.createHosts)(undefined as never, undefined as never);
     const { inspectStart } = hosts;
-    hosts.inspectStart = async (host, request, template) => {
-      const { value } = await inspectStart(host, { ...request, builds: false }, template);
-      if (!request.builds || request.step.version === undefined) return known(value);
-      const why = 'injected failure';
-      if (value.image) return known({ ...value, image: { ...value.image, error: why } });
-      return known({ ...value, binary: { ...value.binary, obstacle: { kind: 'download', why } } });
-    };
+    hosts.inspectStart = (host, request, template) =>
+      answer(request, (changes = {}) => inspectStart(host, { ...request, ...changes }, template), host);
   },
-};
+});
+
+/** The host answers, and reports why it lacks the release. The model's hook can only fail the whole inspection. */
+const NO_REGISTRY = inspecting(async (request, inspect) => {
+  const { value } = await inspect({ builds: false });
+  if (!request.builds || request.step.version === undefined) return known(value);
+  const why = 'injected failure';
+  if (value.image) return known({ ...value, image: { ...value.image, error: why } });
+  return known({ ...value, binary: { ...value.binary, obstacle: { kind: 'download', why } } });
+});
 
 /** Runs the workflow as the report says after these words. */
 function follow({ on }: UpgradingOwner, job: Job, lead: string): Promise<Job> {
@@ -214,16 +218,6 @@ describe.each([
     expect(text).toContain('If the new release is at fault');
     expect(text).not.toContain('k3s exits on');
   });
-});
-
-/** Replaces the hosts' answers to `inspectStart`. `answer` gets the request, and the function that it replaces. */
-const inspecting = (answer): JobOptions => ({
-  prepare() {
-    const hosts = vi.mocked(hostsModule.createHosts)(undefined as never, undefined as never);
-    const { inspectStart } = hosts;
-    hosts.inspectStart = (host, request, template) =>
-      answer(request, (changes = {}) => inspectStart(host, { ...request, ...changes }, template), host);
-  },
 });
 
 test.each([

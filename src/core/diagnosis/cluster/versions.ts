@@ -1,4 +1,11 @@
-import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, oldestOf, versionsDiffer } from '#core/fleet/k3s-version.js';
+import {
+  isNewerMinor,
+  isOlderThan,
+  minorReleaseOf,
+  OLDEST_SUPPORTED,
+  oldestOf,
+  versionsDiffer,
+} from '#core/fleet/k3s-version.js';
 import { adviseOnOldVersion, spellForInventory } from '#core/fleet/tools/advice.js';
 import { adviseManualRestart, explainManualRestart } from '#core/fleet/tools/collection-headscale.js';
 import { commandFor } from '#core/messages/option-names.js';
@@ -42,9 +49,6 @@ export function findVersionDifferences(
 }
 
 const findOldestServerVersion = memoize((facts: Facts): string => oldestOf(serverVersions(facts).values()));
-
-const isNewerMinor = (one: string, other: string): boolean =>
-  (minorReleaseOf(one) ?? 0) > (minorReleaseOf(other) ?? Infinity);
 
 function isAhead(facts: Facts, host: HostFacts): boolean {
   const isAgent = host.isUp('agent') && !host.entry.leaving;

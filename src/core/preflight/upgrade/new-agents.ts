@@ -1,4 +1,4 @@
-import { minorReleaseOf, oldestOf } from '#core/fleet/k3s-version.js';
+import { isNewerMinor, oldestOf } from '#core/fleet/k3s-version.js';
 import { spellForInventory } from '#core/fleet/tools/advice.js';
 import { APPLY, quoteCommands } from '#core/operations/remedy.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -31,7 +31,7 @@ export function checkNewAgents(scope: Scope, starts: readonly Start[], probes: H
       return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
     }
     const installed = findInstalledRelease(host, starts, probes);
-    if ((minorReleaseOf(installed) ?? 0) <= (minorReleaseOf(oldest) ?? Infinity)) return [];
+    if (!isNewerMinor(installed, oldest)) return [];
     // If the oldest server would be a new one that has missed an upgrade, that host has to catch up.
     const behind = scope.joining.find((each) => each.node?.version === oldest);
     const advice =

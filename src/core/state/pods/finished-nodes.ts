@@ -49,6 +49,7 @@ export function findFailedPods(
   finished: readonly string[],
   seen: Baseline,
 ): readonly FailedPods[] {
+  if (finished.length === 0) return [];
   // An application may be unready because its database is on a sleeping laptop. Only a shared namespace hints at that.
   const asleep = snapshot.nodes.flatMap(({ name, ready }) => (ready ? [] : name));
   const databases = snapshot.pods.filter(({ node, claims }) => claims.length > 0 && asleep.includes(node));

@@ -114,6 +114,9 @@ inputs:
   allow-unchanged:
     description: "For restart with a command: accept a node on which the command succeeds without restarting k3s."
     default: "false"
+  only-outdated:
+    description: "For restart: select only the nodes that do not run a declared k3s setting, and fail at the first that still lacks it afterwards."
+    default: "false"
   k3s-mirror:
     description: "For an upgrade of k3s: the base URL of k3s releases, with each file at BASE/VERSION/FILE. Defaults to k3s's releases on GitHub."
     default: ""

@@ -659,6 +659,7 @@ function readSettings(readInput) {
         abandon: boolean('abandon', false),
         command: text('command'),
         allowUnchanged: boolean('allow-unchanged', false),
+        onlyOutdated: boolean('only-outdated', false),
         k3sMirror: parseMirrorUrl(line('k3s-mirror')),
         repository: line('repository'),
         ref: line('ref'),
@@ -727,6 +728,8 @@ function checkCommandInputs(settings) {
         throw new errors/* UserError */.yo(`The ${(0,option_names/* optionNamed */.b7)('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see ${(0,manual/* manualLink */.RV)('docs/reference/playbooks.md#the-command')}. In a shell, put the whole command in single quotes.`);
     }
     const isRestart = command?.inputs.includes('command') === true && !command.upgrades;
+    if (settings.onlyOutdated && !isRestart)
+        throw new errors/* UserError */.yo(`Only restart accepts the ${(0,option_names/* optionNamed */.b7)('only-outdated')}. Leave it out.`);
     const mayLeaveUnchanged = isRestart && (settings.command !== null || settings.abandon);
     if (settings.allowUnchanged && !mayLeaveUnchanged) {
         throw new errors/* UserError */.yo(`Only a restart with the ${(0,option_names/* optionNamed */.b7)('command')} can leave a node unchanged. Remove the ${(0,option_names/* optionNamed */.b7)('allow-unchanged')}, or see ${(0,manual/* manualLink */.RV)('docs/guide/run-your-playbook.md#one-node-at-a-time')}.`);

@@ -216,6 +216,7 @@ const SWITCH_NAMES = [
     'force-unreachable',
     'measure',
     'observe',
+    'only-outdated',
     'require-reviewed-plan',
     'rollout',
 ];
@@ -372,6 +373,7 @@ const FIELDS = new Map([
     ['confirm', 'confirm'],
     ['rollout', 'rollout'],
     ['force-unreachable', 'force'],
+    ['only-outdated', 'only-outdated'],
     ['abandon', 'abandon'],
 ]);
 const ONE_RUN_FLAGS = ['--allow-rollback', '--measure'];
@@ -650,6 +652,7 @@ const SWITCHES = {
     rolloutAgents: 'all',
     forceUnreachable: '--force-unreachable',
     allowRollback: '--allow-rollback',
+    onlyOutdated: '--only-outdated',
     abandon: '--abandon',
     lost: '--lost',
 };
@@ -926,7 +929,7 @@ const WORD_PART = String.raw `[\w@%+=:,./-]|\\.|'[^'\n]*'|"'+"`;
 const NOT_A_FLAG = String.raw `(?!['\\]*-)`;
 const OPERAND = `${NOT_A_FLAG}(?:${WORD_PART})+`;
 const SUBCOMMAND = `(?:init|explain|move ${OPERAND}|${command_properties/* MODES */.FN.join('|')})`;
-const SWITCHES = 'abandon|allow-rollback|dry-run|force-unreachable|lost|observe|verbose';
+const SWITCHES = 'abandon|allow-rollback|dry-run|force-unreachable|lost|observe|only-outdated|verbose';
 const FLAG = `--(?:${SWITCHES}|rollout(?: all)?|snapshot ${OPERAND})`;
 const QUOTED_CALL = new RegExp(String.raw `(["\x60])fleet-role ${SUBCOMMAND}(?: ${OPERAND})?(?: ${FLAG})*\1`, 'u');
 function findCommand(text, { actions, fallback = [] } = remedy/* MANUAL */.vE) {

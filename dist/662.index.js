@@ -245,8 +245,8 @@ var report_document = __webpack_require__(28075);
 var topology = __webpack_require__(18218);
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/confidential-output.js
 var confidential_output = __webpack_require__(71896);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 15 modules
-var invocation_context = __webpack_require__(87959);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 16 modules
+var invocation_context = __webpack_require__(91612);
 // EXTERNAL MODULE: ./lib/engine/commands/status.js
 var commands_status = __webpack_require__(94399);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/ignored-files.js

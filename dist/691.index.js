@@ -179,7 +179,7 @@ const HELP = {
         group: 'Maintenance',
         description: 'Drain and restart each node, or HOST (experimental)',
         page: 'docs/guide/reboot-or-restart.md',
-        common: 'inventory command allow-unchanged abandon dry-run yes',
+        common: 'inventory command allow-unchanged only-outdated abandon dry-run yes',
         others: MAINTAINS,
     },
     upgrade: {
@@ -769,6 +769,7 @@ const VALUES = {
 const SHARED_HELP = {
     'allow-rollback': 'Allow applying a commit whose history lacks the last applied commit. A revert does not need this.',
     'allow-unchanged': 'Accept a node on which the command succeeds without restarting k3s.',
+    'only-outdated': 'Select only the nodes that do not run a declared k3s setting, and confirm that it arrives.',
     confirm: 'Confirm with the name of the cluster, instead of typing the name at the prompt.',
     'dry-run': 'Observe the hosts and show the plan without changing anything.',
     'force-unreachable': 'Confirm that every unreachable host is powered off. An apply can then remove such a server from etcd, and forgets such hosts if you have deleted them from the inventory. Do not start k3s there again until fleet-role has reconfigured the host.',
@@ -1006,6 +1007,7 @@ function hasEnabledCluster({ clusters }) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   It: () => (/* binding */ TOOLS),
+/* harmony export */   TJ: () => (/* binding */ limited),
 /* harmony export */   dV: () => (/* binding */ UPGRADE_PLAYBOOK),
 /* harmony export */   n: () => (/* binding */ ONE_AT_A_TIME),
 /* harmony export */   wS: () => (/* binding */ toolOf),
@@ -1017,6 +1019,7 @@ function hasEnabledCluster({ clusters }) {
 
 const GUIDE = 'docs/reference/playbooks.md';
 const ONE_AT_A_TIME = 'docs/guide/run-your-playbook.md#one-node-at-a-time';
+const BY_HAND = `${GUIDE}#without-fleet-role`;
 const UPGRADE_PLAYBOOK = 'upgrade-node.yml';
 const limited = (playbook) => `ansible-playbook ${playbook} -i INVENTORY --limit "$FLEET_ROLE_HOST"`;
 const runSite = (hosts) => `Run k3s-ansible's site.yml with --limit ${hosts}.`;
@@ -1028,6 +1031,7 @@ const TOOLS = {
     'k3s-ansible': {
         title: 'k3s-ansible',
         guide: `${GUIDE}#k3s-ansible`,
+        settingSteps: BY_HAND,
         signs: ['api_endpoint', 'server_config_yaml', 'agent_config_yaml'],
         requires: ({ has, isServerGroup }) => has('api_endpoint') && has('k3s_version') && (isServerGroup('server') || has('server_group')),
         endpointVariable: 'api_endpoint',
@@ -1052,6 +1056,7 @@ const TOOLS = {
     'techno-tim': {
         title: 'techno-tim',
         guide: `${GUIDE}#techno-tim`,
+        settingSteps: `${GUIDE}#change-a-setting-with-techno-tim`,
         signs: ['apiserver_endpoint', 'kube_vip_tag_version', 'k3s_master_taint'],
         requires: ({ has, isServerGroup }) => has('apiserver_endpoint') && (isServerGroup('master') || has('group_name_master')),
         endpointVariable: 'apiserver_endpoint',
@@ -1078,6 +1083,7 @@ const TOOLS = {
     pyratlabs: {
         title: 'PyratLabs',
         guide: `${GUIDE}#pyratlabs`,
+        settingSteps: `${GUIDE}#change-a-setting-with-pyratlabs`,
         signs: [
             'k3s_control_node',
             'k3s_control_node_address',
@@ -1124,6 +1130,7 @@ const TOOLS = {
     collection: {
         title: 'exadev.github_runner',
         guide: `${GUIDE}#exadevgithub_runner`,
+        settingSteps: BY_HAND,
         signs: [],
         requires: ({ isCollectionLayout }) => isCollectionLayout(),
         endpointVariable: 'github_runner_cluster_server_url',
@@ -1150,6 +1157,7 @@ const TOOLS = {
     unknown: {
         title: 'Other tools',
         guide: `${GUIDE}#other-tools`,
+        settingSteps: `${GUIDE}#other-tools`,
         signs: [],
         requires: () => false,
         endpointVariable: 'api_endpoint',

@@ -4307,6 +4307,45 @@ function adviseRollout(facts) {
 
 /***/ }),
 
+/***/ 69695:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   z: () => (/* binding */ findOutdatedSettings)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
+/* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53268);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2351);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38668);
+
+
+
+
+
+
+
+function findOutdatedSettings(facts) {
+    const outdated = facts.hosts.filter(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOutdatedSettings */ .Cl);
+    if (outdated.length === 0)
+        return [];
+    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(outdated);
+    const cause = `k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)} does not run with the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(outdated.flatMap(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listOutdatedFlags */ .iq))}.`;
+    const critical = outdated
+        .filter(({ desiredRole }) => desiredRole === 'server')
+        .flatMap((host) => (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listCriticalChanges */ .vx)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listOutdatedFlags */ .iq)(host), (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listComparedFlags */ .jM)(host), host.node?.flags ?? []));
+    const unfinished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.mode;
+    const fix = unfinished
+        ? `First finish the ${unfinished}.`
+        : (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnSettings */ .xk)(facts.state.desired.cluster, { isDetectable: true, critical });
+    return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(cause, fix), hosts }];
+}
+
+
+/***/ }),
+
 /***/ 2031:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -7417,15 +7456,17 @@ function findClusterBlockers(facts, concern) {
 /* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58523);
 /* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14717);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8345);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(35498);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(84957);
 /* harmony import */ var _cluster_no_login_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(36941);
-/* harmony import */ var _cluster_versions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53411);
-/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(40299);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38668);
-/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(28469);
-/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90553);
-/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(53017);
+/* harmony import */ var _cluster_settings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(69695);
+/* harmony import */ var _cluster_versions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(53411);
+/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(40299);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38668);
+/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(28469);
+/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(90553);
+/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(53017);
+
 
 
 
@@ -7465,12 +7506,12 @@ const ROLLOUT_NOTES = ['restart-pending', 'guards-not-in-force'];
 function deferToSituation(notice, situation) {
     if (situation.kind !== 'stale-commit') {
         const isExplained = notice.hosts.some((name) => situation.hosts.includes(name)) || ROLLOUT_NOTES.includes(notice.code);
-        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .asSymptom */ .uQ)(notice, situation) : notice;
+        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .asSymptom */ .uQ)(notice, situation) : notice;
     }
     if (notice.code === 'base-unreadable')
-        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .asSymptom */ .uQ)(notice, situation);
+        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .asSymptom */ .uQ)(notice, situation);
     const advice = (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(notice);
-    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .causeOnly */ .o0)(advice, situation)) } : notice;
+    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .causeOnly */ .o0)(advice, situation)) } : notice;
 }
 function rateDrift(facts, findings) {
     const { steps, refusals, notes, situation } = findings;
@@ -7480,7 +7521,7 @@ function rateDrift(facts, findings) {
         return rating('unknown');
     if (cluster.isEnabled !== true)
         return rating(differs ? 'error' : 'none');
-    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_11__/* .summarizeFailedVoters */ .G)(facts);
+    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_12__/* .summarizeFailedVoters */ .G)(facts);
     const isCheckRefused = refusals.some((refusal) => refusal.situation !== undefined);
     if (isCheckRefused && !failedVoters?.down)
         return rating('unknown');
@@ -7514,18 +7555,19 @@ function rateFailedVoters({ hasQuorum, down, text, names }) {
     return rating(down > 0 ? 'degraded' : 'error', text, names);
 }
 function describePendingWork(facts, notes) {
-    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_9__/* .describeTakenOut */ .XJ)(facts, host)}.`);
+    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .describeTakenOut */ .XJ)(facts, host)}.`);
     const relevant = notes.filter(({ code }) => !(code === 'guards-not-in-force' && facts.state.intent.skipGuards));
     for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
         if (work === undefined)
             continue;
         const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
-        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .formatList */ .ki)(names)}.`);
+        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .formatList */ .ki)(names)}.`);
     }
     return sentences;
 }
 const PENDING = {
     'version-differs': 'k3s is not at the declared version',
+    'settings-outdated': 'A declared k3s setting is not in effect',
     'restart-pending': 'A rollout is pending',
     'guards-not-in-force': 'A rollout is pending',
     'hosts-headscale': 'A restart by hand is pending',
@@ -7534,7 +7576,7 @@ const PENDING = {
 };
 function rateWithoutApi(facts, { steps, refusals }) {
     const { expected, datastore } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts);
-    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
+    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
     const has = (wanted) => refusals.some(({ code }) => code === wanted);
     if (has('unfinished-migration'))
         return rating('outage', 'The migration to etcd did not finish.', servers);
@@ -7542,15 +7584,15 @@ function rateWithoutApi(facts, { steps, refusals }) {
         const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
         return rating('outage', `The Kubernetes API is down${cause}.`, servers);
     }
-    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_12__/* .listsNoServer */ .Gz)(facts))
+    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_13__/* .listsNoServer */ .Gz)(facts))
         return rating('unknown', 'fleet-role could not check for drift: no host in the inventory runs a server.');
-    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_7__/* .listHostsWithoutLogin */ .F)(facts));
+    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_7__/* .listHostsWithoutLogin */ .F)(facts));
     if (withoutLogin.length > 0)
-        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .formatList */ .ki)(withoutLogin)}.`);
+        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .formatList */ .ki)(withoutLogin)}.`);
     const unobserved = expected.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isObserved */ .XJ)(host));
     if (unobserved.length === 0)
         return rating(has('kubectl-failed') ? 'unknown' : 'error');
-    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .listOf */ .c3)(unobserved)}.`);
+    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .listOf */ .c3)(unobserved)}.`);
 }
 function isUnapplied({ code }) {
     return code === 'not-applied';
@@ -7562,17 +7604,18 @@ function buildDriftNotes(latest, commit, changed) {
     const { valid, problems } = latest.state.desired.cluster;
     const inventory = `The inventory at ${commit.slice(0, 12)}`;
     if (!valid) {
-        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
-        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
+        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
+        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
     }
-    const versionNotes = [
-        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_8__/* .findAgentsAhead */ .$)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('version-skew', each)),
-        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_8__/* .findVersionDifferences */ .U)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('version-differs', each)),
+    const differences = [
+        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .findAgentsAhead */ .$)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('version-skew', each)),
+        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .findVersionDifferences */ .U)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('version-differs', each)),
+        ...(0,_cluster_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .findOutdatedSettings */ .z)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('settings-outdated', each)),
     ];
     if (changed.length === 0)
-        return versionNotes;
-    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
-    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed }), ...versionNotes];
+        return differences;
+    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed }), ...differences];
 }
 
 
@@ -8024,6 +8067,61 @@ function hasNewSshAddress(before, host) {
         before.role === 'server' &&
         host.role === 'server' &&
         isAddressAssumed(host));
+}
+
+
+/***/ }),
+
+/***/ 3969:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A: () => (/* binding */ listDifferingFlags),
+/* harmony export */   mp: () => (/* binding */ MANAGED_FLAGS),
+/* harmony export */   n9: () => (/* binding */ isComparable),
+/* harmony export */   vx: () => (/* binding */ listCriticalChanges)
+/* harmony export */ });
+/* harmony import */ var _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37818);
+/* harmony import */ var _critical_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(84173);
+/* harmony import */ var _node_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53268);
+
+
+
+const MANAGED_FLAGS = ['server', 'cluster-init'];
+const REWRITTEN = /[$\\]|%[%a-z]/i;
+function isComparable({ flag, isKnown }) {
+    return isKnown && /^[a-z][a-z\d-]*$/.test(flag) && !MANAGED_FLAGS.includes(flag) && flag !== 'node-taint';
+}
+function itemsOf(flags) {
+    return flags
+        .flatMap(({ flag, value }) => (flag.endsWith('-arg') ? value : value.split(',')))
+        .map((item) => item.replace(/\b(?:True|False)\b/g, (word) => word.toLowerCase()));
+}
+function listDifferingFlags(declared, actual, configured) {
+    const names = new Set(declared.filter(isComparable).map(({ flag }) => flag));
+    return [...names].filter((name) => {
+        const wanted = declared.filter(({ flag }) => flag === name || flag === _node_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .ANY_FLAG */ .A9);
+        const known = wanted.filter(({ isKnown }) => isKnown);
+        const found = itemsOf(actual.filter(({ flag }) => flag === name));
+        if ((0,_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isSecretName */ .eh)(name) || name === 'datastore-endpoint' || found.includes('********'))
+            return found.length === 0;
+        if ([...itemsOf(known), ...found].some((item) => REWRITTEN.test(item)))
+            return false;
+        if (known.some(({ form, value }) => form === 'literal' && `${parseInt(value, 8)}` === found[0]))
+            return false;
+        if (itemsOf(known).some((item) => !found.includes(item)))
+            return true;
+        if (known.length < wanted.length || name === 'tls-san' || configured === undefined)
+            return false;
+        const places = known.map(({ variable }) => (variable.endsWith('_args') ? 'command' : 'config'));
+        const foreign = configured.filter(({ flag, place }) => flag === name && !places.includes(place));
+        const expected = itemsOf([...known, ...foreign]);
+        return found.some((item) => !expected.includes(item));
+    });
+}
+function listCriticalChanges(names, one, other) {
+    const differences = (0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .listDifferences */ .bY)((0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .criticalFlagsOf */ .uj)(one), (0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .criticalFlagsOf */ .uj)(other));
+    return differences.filter((each) => names.includes(each.replace(/=.*/, '')));
 }
 
 
@@ -11337,8 +11435,11 @@ function isNewerMinor(one, other) {
 /* harmony export */   Un: () => (/* binding */ itemsIn),
 /* harmony export */   VR: () => (/* binding */ isListFlag),
 /* harmony export */   bV: () => (/* binding */ SHORT_FLAGS),
+/* harmony export */   dg: () => (/* binding */ formatFlags),
 /* harmony export */   gx: () => (/* binding */ replaces)
 /* harmony export */ });
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35498);
+
 const NODE_FLAGS = new Set([
     'data-dir',
     'node-name',
@@ -11393,6 +11494,9 @@ const SHORT_FLAGS = {
 const ANY_FLAG = '';
 function hasFlag(flags, { flag, value }) {
     return flags.some((each) => each.flag === flag && each.value === value);
+}
+function formatFlags(names) {
+    return (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_0__/* .formatList */ .ki)([...new Set(names)].map((name) => `--${name}`));
 }
 function itemsIn(flag, value) {
     return flag === 'node-label' || flag === 'node-taint' ? value.split(',') : [value];
@@ -11478,6 +11582,7 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 /* harmony export */   Aj: () => (/* binding */ reinstallServer),
 /* harmony export */   BQ: () => (/* binding */ adviseIfServerDown),
 /* harmony export */   Br: () => (/* binding */ adviseAgainstPlaybook),
+/* harmony export */   DB: () => (/* binding */ supplyPlaybook),
 /* harmony export */   Hy: () => (/* binding */ adviseOnOldVersion),
 /* harmony export */   K3: () => (/* binding */ addAgents),
 /* harmony export */   dx: () => (/* binding */ upgradeOneHost),
@@ -11486,15 +11591,20 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 /* harmony export */   pb: () => (/* binding */ declareVersion),
 /* harmony export */   uP: () => (/* binding */ addAgentBeforeApply),
 /* harmony export */   wq: () => (/* binding */ addAgentThrough),
+/* harmony export */   xk: () => (/* binding */ adviseOnSettings),
 /* harmony export */   xp: () => (/* binding */ adviseUpgradeByHand)
 /* harmony export */ });
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19692);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3126);
-/* harmony import */ var _collection_override_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85019);
-/* harmony import */ var _token_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(97237);
-/* harmony import */ var _tools_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(31891);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
+/* harmony import */ var _node_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53268);
+/* harmony import */ var _collection_override_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85019);
+/* harmony import */ var _token_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97237);
+/* harmony import */ var _tools_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(31891);
+
+
 
 
 
@@ -11505,42 +11615,62 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 const MAX_LISTED_HOSTS = 20;
 function addAgents(hosts) {
     const pattern = hosts.length > MAX_LISTED_HOSTS ? 'NEW_HOSTS' : hosts.map(({ name }) => name).join(',');
-    return `${hosts.some(lacksToken) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(hosts[0]).addAgent(pattern)}`;
+    return `${hosts.some(lacksToken) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]).addAgent(pattern)}`;
 }
 function addAgentThrough(host, detour) {
-    return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
+    return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
 }
 function adviseIfServerDown() {
     return `If a server is down, follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/trouble/repair-server.md#without-a-spare-agent')} instead.`;
 }
 function addAgentBeforeApply(host) {
-    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_5__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);
+    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_7__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);
 }
 function reinstallServer(host) {
-    const inline = host.tool === 'k3s-ansible' ? (0,_token_js__WEBPACK_IMPORTED_MODULE_4__/* .inlineTokenFault */ .px)(host) : null;
-    const advice = (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).reinstallServer(host.name);
+    const inline = host.tool === 'k3s-ansible' ? (0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .inlineTokenFault */ .px)(host) : null;
+    const advice = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).reinstallServer(host.name);
     if (inline !== null)
         return `${inline.cause} ${inline.fix} ${advice}`;
-    return lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseSettingToken */ .qg)()} ${advice}` : advice;
+    return lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseSettingToken */ .qg)()} ${advice}` : advice;
 }
 function lacksToken({ tool, token }) {
     return tool === 'k3s-ansible' && token.kind === 'missing';
 }
 function adviseAgainstPlaybook(host) {
-    const { isRerunnable, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host);
+    const { isRerunnable, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host);
     return isRerunnable
         ? 'Do not run your playbook until a live server is listed first.'
         : `Do not run your playbook: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}.`;
 }
 function canRunOneAtATime({ hosts }) {
-    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(hosts[0]).limitedPlaybook !== null && !hosts.some(_collection_override_js__WEBPACK_IMPORTED_MODULE_3__/* .losesOverride */ .Z4);
+    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]).limitedPlaybook !== null && !hosts.some(_collection_override_js__WEBPACK_IMPORTED_MODULE_5__/* .losesOverride */ .Z4);
+}
+function adviseOnSettings(cluster, { isDetectable, critical, awaitsApply }) {
+    const shared = (0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/run-your-playbook.md#flags-that-servers-share');
+    const caution = critical.length > 0 ? `All servers must agree on ${(0,_node_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .formatFlags */ .dg)(critical)}, so first read ${shared}. ` : '';
+    const run = isDetectable
+        ? `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('restart', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('only-outdated'))} with your playbook as its ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`
+        : 'your playbook on one drained node at a time';
+    const step = cluster.isEnabled && canRunOneAtATime(cluster)
+        ? `run ${run}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .ONE_AT_A_TIME */ .n)}`
+        : `follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(cluster.hosts[0]).settingSteps)}`;
+    return `${caution}${awaitsApply ? `After the apply, ${step}` : (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .capitalize */ .ZH)(step)}.`;
+}
+function supplyPlaybook({ hosts }) {
+    const { limitedPlaybook, settingSteps } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]);
+    if (limitedPlaybook === null)
+        return `Follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(settingSteps)}.`;
+    return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
+        action: `Add your playbook to the workflow as the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(`${_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .GUIDE */ .xV}#the-command`)}.`,
+        cli: `Add the option ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('--command', (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .limited */ .TJ)(limitedPlaybook))}.`,
+    });
 }
 function upgradeOneHost(host) {
-    const { upgradeCommand, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host);
+    const { upgradeCommand, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host);
     if (upgradeCommand === null)
-        return `Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to one that only replaces the k3s binary on $FLEET_ROLE_HOST and restarts k3s. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .GUIDE */ .xV)} before you use a playbook for that.`;
-    const lead = upgradeCommand.includes(_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .UPGRADE_PLAYBOOK */ .dV)
-        ? `Commit ${_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .UPGRADE_PLAYBOOK */ .dV} from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}, and set`
+        return `Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to one that only replaces the k3s binary on $FLEET_ROLE_HOST and restarts k3s. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .GUIDE */ .xV)} before you use a playbook for that.`;
+    const lead = upgradeCommand.includes(_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE_PLAYBOOK */ .dV)
+        ? `Commit ${_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE_PLAYBOOK */ .dV} from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}, and set`
         : 'Set';
     return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
         action: `${lead} the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to: \`${upgradeCommand}\``,
@@ -11548,20 +11678,20 @@ function upgradeOneHost(host) {
     });
 }
 function spellForInventory(host, version) {
-    const variable = host.k3sVersion?.variable ?? (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).versionVariable;
-    return variable === _tools_js__WEBPACK_IMPORTED_MODULE_5__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
+    const variable = host.k3sVersion?.variable ?? (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).versionVariable;
+    return variable === _tools_js__WEBPACK_IMPORTED_MODULE_7__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
 }
 function adviseOnOldVersion(host) {
-    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .OLDEST_SUPPORTED */ .nq}. ${adviseUpgradeByHand(host)}`;
+    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq}. ${adviseUpgradeByHand(host)}`;
 }
 function adviseUpgradeByHand(host) {
-    return `Upgrade it without fleet-role, one drained node at a time: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).guide)}.`;
+    return `Upgrade it without fleet-role, one drained node at a time: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).guide)}.`;
 }
 function declareVersion(host, example) {
     const release = `to an exact release, such as ${spellForInventory(host, example)}, and commit it.`;
     if (host.k3sVersion !== null)
         return `Set ${host.k3sVersion.variable} ${release}`;
-    const variable = (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).versionVariable;
+    const variable = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).versionVariable;
     const name = host.tool === 'unknown' ? `${variable}, or the version variable of your playbook,` : variable;
     return `Set ${name} in the inventory or its group_vars ${release} If it is in a play's vars, move it: fleet-role does not read a play's vars, and they override the inventory.`;
 }
@@ -12108,8 +12238,8 @@ class FlagReader {
                 continue;
             }
             const [next = '-'] = words;
-            const isFlagNext = /^-|\{.*--\w/s.test(this.#restore(next));
-            const takesNext = value === undefined && (name.endsWith('-arg') || !isFlagNext);
+            const isFlagNext = /^-(?!\d)|\{.*--\w/s.test(this.#restore(next));
+            const takesNext = value === undefined && (name.endsWith('-arg') || (0,secret_names/* isCredentialName */.hN)(name) || !isFlagNext);
             const written = takesNext ? (words.shift() ?? '') : (value ?? true);
             flags.push(...this.#buildFlags(node_flags/* SHORT_FLAGS */.bV[name] ?? name, written));
         }
@@ -16185,6 +16315,7 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'not-applied',
     'rollback',
     'version-differs',
+    'settings-outdated',
     'version-skew',
     'bad-release',
 ]));
@@ -18565,6 +18696,8 @@ __webpack_require__.d(__webpack_exports__, {
 var causes = __webpack_require__(72168);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/playbook-effects.js
 var playbook_effects = __webpack_require__(96372);
+// EXTERNAL MODULE: ./lib/core/operations/command-properties.js
+var command_properties = __webpack_require__(79785);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
@@ -18834,8 +18967,6 @@ var end_state = __webpack_require__(70205);
 var manual = __webpack_require__(24604);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
-// EXTERNAL MODULE: ./lib/core/operations/command-properties.js
-var command_properties = __webpack_require__(79785);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(32541);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
@@ -19255,6 +19386,7 @@ var simulate_run = __webpack_require__(87979);
 
 
 
+
 function makePlan(input, intent, observed) {
     const { desired, baseCommit: base } = input;
     const cluster = input.preview ? { ...desired.cluster, isEnabled: false } : desired.cluster;
@@ -19267,7 +19399,9 @@ function makePlan(input, intent, observed) {
     const scope = new preflight_scope/* Scope */.HG(state, { steps, refusals: refused });
     const { facts } = scope;
     const notes = [...input.notes, ...collectNotes(state, facts, steps, new state_facts/* Facts */.A(end))];
-    const warnings = cluster.warnings.filter((each) => (isOffline ? !each.isLiveOnly : !each.isOfflineOnly));
+    const warnings = cluster.warnings
+        .filter((each) => (isOffline ? !each.isLiveOnly : !each.isOfflineOnly))
+        .filter(({ code }) => code !== 'setting-change' || command_properties/* COMMANDS */.Lo[intent.mode].run === 'apply');
     const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
     const rejoinHost = isOffline ? undefined : facts.host((0,run_kind/* rejoinTarget */.zt)(intent) ?? '');
     const { forgottenHosts = [] } = input;
@@ -19284,6 +19418,7 @@ function makePlan(input, intent, observed) {
         ...(rejoinHost?.isHealthyVoter && { healthyRejoinTarget: rejoinHost.name }),
         ...(adoptionAwaits.length > 0 && { adoptionAwaits }),
         ...(forgets && { forgottenHosts }),
+        ...(!isOffline && steps.length === 0 && { unconfirmed: (0,plan/* findUnconfirmedHosts */.tQ)(facts) }),
         base,
         ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),
         refusals,
@@ -19812,9 +19947,12 @@ var lists = __webpack_require__(35498);
 var build_restart = __webpack_require__(46105);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/match-record.js
 var match_record = __webpack_require__(17146);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/only-outdated.js
+var only_outdated = __webpack_require__(79158);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
 var select_hosts = __webpack_require__(42145);
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/continuation.js
+
 
 
 
@@ -19840,6 +19978,8 @@ function planContinuation(facts, request, record) {
     const [host] = queue;
     if (host === undefined)
         return planEnd(facts, request, record, unfinished);
+    if (request.onlyOutdated && record.active === null && (0,only_outdated/* checkSettingsArrived */.fI)(facts).length > 0)
+        return planEnd(facts, request, record, []);
     const waiting = (0,beginning/* awaitDeadline */.DF)(facts, record);
     if (waiting !== null)
         return waiting;
@@ -19924,7 +20064,7 @@ function planEnd(facts, request, record, unfinished) {
         return (0,host_plan/* stop */.ds)([(0,maintenance_unfinished/* describeDeferred */.lL)(record, deferred)]);
     const drained = unfinished.find((host) => host.isCordonedByUs);
     if (drained)
-        return (0,host_plan/* batch */.vA)(drained.name, 'The node is upgraded in a later run.', { action: 'uncordon' });
+        return (0,host_plan/* batch */.vA)(drained.name, 'The node gets its turn in a later run.', { action: 'uncordon' });
     return (0,host_plan/* batch */.vA)((0,beginning/* anyServerName */.pU)(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 function checkFinished(facts, request) {
@@ -19932,6 +20072,8 @@ function checkFinished(facts, request) {
         const message = `The record of this ${request.mode} has disappeared from the ConfigMap kube-system/fleet-role. Find out what removed it, then run this again.`;
         return [{ code: 'not-verified', message, hosts: [] }];
     }
+    if (request.onlyOutdated)
+        return [...(0,end_state/* checkEndState */.$j)(facts), ...(0,only_outdated/* checkSettingsArrived */.fI)(facts)];
     const isSkipped = (host) => host.desiredRole === 'agent' && !host.wasStarted;
     const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request).filter((host) => (0,select_hosts/* needsUpgrade */.CN)(host, request) && !isSkipped(host));
     return [...(0,end_state/* checkEndState */.$j)(facts), ...outdated.flatMap((host) => (0,node_restart_checks/* refuseVersion */.tt)(host, (0,progress/* targetVersionOf */.FO)(host)))];
@@ -19998,6 +20140,7 @@ var repair = __webpack_require__(5118);
 
 
 
+
 function planMaintenance(facts, contacted, request) {
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     if (record !== null && request.abandons)
@@ -20007,6 +20150,9 @@ function planMaintenance(facts, contacted, request) {
         return (0,repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
     if (request.abandons)
         return (0,host_plan/* stop */.ds)([]);
+    const unreadable = request.onlyOutdated ? (0,only_outdated/* checkSettingsReadable */.ip)(facts) : [];
+    if (unreadable.length > 0)
+        return (0,host_plan/* stop */.ds)(unreadable);
     const named = facts.host(request.host ?? '');
     if (named?.entry.isOutOfTurn)
         return planOutOfTurn(facts, request, named);
@@ -20020,6 +20166,8 @@ function planMaintenance(facts, contacted, request) {
         return (0,beginning/* planBeginning */.jf)(facts, contacted, request);
     if ((0,match_record/* retargetsRecord */.X4)(facts, request, record))
         return (0,beginning/* planNewTarget */.L$)(facts, contacted, request, record);
+    if (!hasBegun && (0,match_record/* renewsRecord */.mf)(facts, request, record))
+        return (0,beginning/* planRenewal */.yT)(facts, request, record);
     return planContinuation(facts, request, record);
 }
 
@@ -20332,14 +20480,16 @@ function assumedJoinNotes(facts, steps) {
 /* harmony export */   G: () => (/* binding */ isProvisioningNote),
 /* harmony export */   T: () => (/* binding */ provisioningNotes)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50264);
 /* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53268);
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _role_change_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47208);
-/* harmony import */ var _role_change_server_position_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1974);
-/* harmony import */ var _role_change_taints_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24994);
+/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56120);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(46463);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
+/* harmony import */ var _role_change_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47208);
+/* harmony import */ var _role_change_server_position_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1974);
+/* harmony import */ var _role_change_taints_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(24994);
+
 
 
 
@@ -20352,20 +20502,20 @@ function isProvisioningNote({ code }) {
     return code === 'role-flags' || code === 'playbook-restarts';
 }
 function provisioningNotes(facts) {
-    if (facts.state.desired.cluster.isEnabled !== true || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(facts.state.intent))
+    if (facts.state.desired.cluster.isEnabled !== true || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .isNodeOperation */ .os)(facts.state.intent))
         return [];
     const notes = [];
-    for (const host of facts.hosts.filter(_role_change_taints_js__WEBPACK_IMPORTED_MODULE_5__/* .isMovedByEdit */ .PB)) {
+    for (const host of facts.hosts.filter(_role_change_taints_js__WEBPACK_IMPORTED_MODULE_6__/* .isMovedByEdit */ .PB)) {
         for (const message of [...describeDeclaredFlags(facts, host), ...describeUndeclaredFlags(facts, host)]) {
             notes.push({ code: 'role-flags', message, hosts: [host.name] });
         }
     }
     const hasFlagNote = new Set(notes.flatMap(({ hosts }) => hosts));
     const willRestart = (host) => host.host.tool === 'pyratlabs' && (hasFlagNote.has(host.name) || mayDifferFromPyratLabs(facts, host));
-    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(facts.hosts.filter(willRestart));
+    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(facts.hosts.filter(willRestart));
     if (hosts.length === 0)
         return notes;
-    const message = `fleet-role cannot write exactly what the PyratLabs role would on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listNames */ .Zv)(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/reference/playbooks.md#change-a-setting-with-pyratlabs')} before that run.`;
+    const message = `fleet-role cannot write exactly what the PyratLabs role would on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listNames */ .Zv)(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/reference/playbooks.md#change-a-setting-with-pyratlabs')} before that run.`;
     return [...notes, { code: 'playbook-restarts', message, hosts }];
 }
 function nameFlags(flags) {
@@ -20374,20 +20524,20 @@ function nameFlags(flags) {
             return each.flag;
         return `${each.flag === _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .ANY_FLAG */ .A9 ? 'the flags' : each.flag} in ${each.variable}`;
     };
-    return (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listNames */ .Zv)([...new Set(flags.map(nameOf))]);
+    return (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listNames */ .Zv)([...new Set(flags.map(nameOf))]);
 }
 function describeDeclaredFlags({ state }, { host }) {
     const { name, role } = host;
-    const { kept, withheld, unknown } = (0,_role_change_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .roleFlags */ .m)(state.desired, name, role);
+    const { kept, withheld, unknown } = (0,_role_change_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .roleFlags */ .m)(state.desired, name, role);
     const messages = [];
     if (kept.length > 0) {
-        messages.push(`${name} keeps its own ${nameFlags(kept)}, which the playbook would not give it as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(role)}. Declare the same for its new role, or remove the setting in this edit.`);
+        messages.push(`${name} keeps its own ${nameFlags(kept)}, which the playbook would not give it as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .withArticle */ .vJ)(role)}. Declare the same for its new role, or remove the setting in this edit.`);
     }
     if (withheld.length > 0) {
         messages.push(`${name} does not get ${nameFlags(withheld)}, which would change its identity or give it another host's address. Give ${name} the same value in both roles before the next playbook run.`);
     }
     if (unknown.length > 0) {
-        messages.push(`fleet-role cannot evaluate ${nameFlags(unknown)}, so ${name} keeps its current values as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(role)}. Use plain values, or check its flags and its Node after the apply.`);
+        messages.push(`fleet-role cannot evaluate ${nameFlags(unknown)}, so ${name} keeps its current values as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .withArticle */ .vJ)(role)}. Use plain values, or check its flags and its Node after the apply.`);
     }
     return messages;
 }
@@ -20406,6 +20556,7 @@ function describeUndeclaredFlags(facts, host) {
         `The servers and the agents differ in ${nameFlags(flags)}, and the inventory does not say why, so ${outcome}.`,
     ];
 }
+const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
 function findUndeclaredRoleFlags({ hosts }, role, otherRole) {
     const withFlags = hosts.filter((host) => host.node?.flags !== undefined);
     const inRole = withFlags.filter((host) => host.runningRole === role);
@@ -20418,6 +20569,7 @@ function findUndeclaredRoleFlags({ hosts }, role, otherRole) {
         return declared.some((each) => (each.isKnown ? (0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .hasFlag */ .Lt)([each], flag) : each.flag === flag.flag));
     };
     return (inRole[0]?.node?.flags ?? [])
+        .filter(({ flag, value }) => _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .NODE_FLAGS */ .FU.has(flag) && !MACHINE_SPECIFIC_FLAG.test(flag) && !(0,_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .hasRoleKey */ .G$)(value))
         .filter((flag) => inRole.every((host) => has(host, flag) && !isDeclared(host, flag)))
         .filter((flag) => !inOtherRole.some((host) => has(host, flag)));
 }
@@ -20425,7 +20577,7 @@ function mayDifferFromPyratLabs(facts, host) {
     return joinsOtherAddress(facts, host) || mayCopyOtherSettings(facts, host) || cannotRewritePosition(facts, host);
 }
 function mayCopyOtherSettings({ state }, host) {
-    if (!(0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_5__/* .isMovedByEdit */ .PB)(host))
+    if (!(0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_6__/* .isMovedByEdit */ .PB)(host))
         return false;
     const { role } = host.host;
     const own = copiedSettings(host.host, role);
@@ -20434,9 +20586,9 @@ function mayCopyOtherSettings({ state }, host) {
 }
 function cannotRewritePosition(facts, host) {
     const { desired, observed } = facts.state;
-    if (host.desiredRole !== 'server' || !(0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_4__/* .changesPositions */ .WH)(desired))
+    if (host.desiredRole !== 'server' || !(0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_5__/* .changesPositions */ .WH)(desired))
         return false;
-    if ((0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_4__/* .computeServerPosition */ .Of)(facts, host) === undefined)
+    if ((0,_role_change_server_position_js__WEBPACK_IMPORTED_MODULE_5__/* .computeServerPosition */ .Of)(facts, host) === undefined)
         return true;
     const sources = host.isUp('server') ? [host] : facts.hosts;
     const hasCustomFiles = (each) => each.isUp('server') && each.current?.serverForm === undefined;
@@ -21201,6 +21353,7 @@ function pendingChange(facts, host, edit) {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   n7: () => (/* binding */ emptyPlan),
+  tQ: () => (/* binding */ findUnconfirmedHosts),
   XS: () => (/* binding */ hasBegunSteps),
   Lz: () => (/* binding */ toleranceOf),
   Qs: () => (/* binding */ unguardedServers),
@@ -21215,6 +21368,12 @@ var members = __webpack_require__(57735);
 var facts = __webpack_require__(82032);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
 var known = __webpack_require__(19209);
+// EXTERNAL MODULE: ./lib/core/state/restart/outdated-settings.js
+var outdated_settings = __webpack_require__(2351);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
+var progress = __webpack_require__(32491);
+// EXTERNAL MODULE: ./lib/core/text/lists.js
+var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/plan/outline/impact.js
 var impact = __webpack_require__(86158);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unknown-state.js
@@ -21278,11 +21437,20 @@ function remedyFor({ command }, fix, ignorable) {
 
 
 
+
+
+
 function hasBegunSteps({ steps }) {
     return steps.some(({ state }) => state !== 'to-come');
 }
 function toleranceOf({ after, healthy }) {
     return healthy - (0,members/* quorumOf */.N)(after.length);
+}
+function findUnconfirmedHosts({ hosts }) {
+    const release = (0,lists/* namesOf */.eZ)(hosts.filter((host) => !host.entry.leaving && !(0,progress/* runsVersion */.hu)(host)));
+    if (!hosts.some((host) => (0,outdated_settings/* listComparedFlags */.jM)(host).length > 0))
+        return { release };
+    return { release, settings: (0,lists/* namesOf */.eZ)(hosts.filter(outdated_settings/* hasOutdatedSettings */.Cl)) };
 }
 function unguardedServers(state) {
     const { hosts } = new facts/* Facts */.A(state);
@@ -21515,6 +21683,8 @@ function afterRestart(facts, host, step) {
     }
     if (step.version !== undefined)
         change = { nodes: (0,api/* nodesWith */.eT)(facts, host, { version: step.version }) };
+    else if (state.intent.maintenance?.onlyOutdated)
+        change = { nodes: (0,api/* nodesWith */.eT)(facts, host, { flags: undefined }) };
     const record = (0,maintenance_progress/* ownMaintenance */.wI)(facts);
     if (record !== null)
         change = { ...change, record: (0,api/* recordWith */.S4)(facts, { ...record, active: (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host) }) };
@@ -23483,19 +23653,22 @@ function listBrokenDaemonSets(hosts, { pods, nodes }) {
 /* harmony export */   L$: () => (/* binding */ planNewTarget),
 /* harmony export */   jf: () => (/* binding */ planBeginning),
 /* harmony export */   pU: () => (/* binding */ anyServerName),
-/* harmony export */   rh: () => (/* binding */ writeRecord)
+/* harmony export */   rh: () => (/* binding */ writeRecord),
+/* harmony export */   yT: () => (/* binding */ planRenewal)
 /* harmony export */ });
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35498);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72625);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15977);
-/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(46105);
-/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19538);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(33035);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17146);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(42145);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(72625);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15977);
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(46105);
+/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19538);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33035);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17146);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(42145);
+
 
 
 
@@ -23513,33 +23686,33 @@ function anyServerName({ members }) {
 function planBeginning(facts, contacted, request, failed) {
     const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
     const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
-    const unconverged = (0,_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkConverged */ .Mo)(facts, otherHosts);
+    const unconverged = (0,_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkConverged */ .Mo)(facts, otherHosts);
     if (unconverged.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(unconverged);
-    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .selectHosts */ .sd)(facts, request);
-    const available = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .isLeftForLater */ .z4)(facts, host));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(unconverged);
+    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .selectHosts */ .sd)(facts, request);
+    const available = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, host));
     const [first] = available;
     if (first === undefined) {
-        const required = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .catchesUpLater */ .Zu)(facts, request, host));
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)((0,_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkQueue */ .ky)(facts, request, required));
+        const required = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .catchesUpLater */ .Zu)(facts, request, host));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)((0,_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkQueue */ .ky)(facts, request, required));
     }
-    const refused = (0,_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkQueue */ .ky)(facts, request, available);
+    const refused = (0,_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkQueue */ .ky)(facts, request, available);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(refused);
-    const uncordon = cordoned ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .runSteps */ .rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused);
+    const uncordon = cordoned ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .step */ .PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
 }
 function writeRecord(facts, request, first, record) {
-    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .listUnfinishedHosts */ .zK)(facts, record);
-    const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_4__/* .planSnapshot */ ._b)(facts, request, queue);
+    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .planSnapshot */ ._b)(facts, request, queue);
     const host = snapshot[0]?.host ?? first.name;
-    const keepsServers = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .hasUnfinishedUpgrade */ .k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
-    const wayBack = keepsServers ? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_1__/* .recordedWayBack */ .N9)(facts) : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_1__/* .nextWayBack */ .K6)(facts);
-    const earlier = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.target;
-    const halts = earlier !== record.target && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .hasUpgradeFailed */ .au)(facts) ? earlier : null;
+    const keepsServers = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .hasUnfinishedUpgrade */ .k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
+    const wayBack = keepsServers ? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_2__/* .recordedWayBack */ .N9)(facts) : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_2__/* .nextWayBack */ .K6)(facts);
+    const earlier = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts)?.target;
+    const halts = earlier !== record.target && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .hasUpgradeFailed */ .au)(facts) ? earlier : null;
     return [
         ...snapshot,
-        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_4__/* .describeReason */ .Gk)(first, request) },
+        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .describeReason */ .Gk)(first, request) },
     ];
 }
 function buildRecord(facts, request, queue) {
@@ -23548,12 +23721,14 @@ function buildRecord(facts, request, queue) {
         mode,
         host,
         usesCommand,
-        target: (0,_match_record_js__WEBPACK_IMPORTED_MODULE_7__/* .findTarget */ .FB)(facts, request),
+        target: (0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .findTarget */ .FB)(facts, request),
         ...(request.allowsUnchanged && { allowsUnchanged: true }),
+        ...(request.onlyOutdated && { onlyOutdated: true }),
+        ...(usesCommand && !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && { commit: facts.state.intent.head }),
         clusters: request.clusters,
         snapshot: null,
         finished: [],
-        pending: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(queue),
+        pending: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(queue),
         active: null,
     };
 }
@@ -23561,34 +23736,45 @@ function planNewTarget(facts, contacted, request, earlier) {
     const waiting = awaitDeadline(facts, earlier);
     if (waiting !== null)
         return waiting;
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .findFailedNode */ .zu)(facts);
-    const outdated = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .selectHosts */ .sd)(facts, request);
-    if (failed === undefined || failed.desiredRole === 'nobody' || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .isLeftForLater */ .z4)(facts, failed)) {
-        if (outdated.some((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .isLeftForLater */ .z4)(facts, host)))
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findFailedNode */ .zu)(facts);
+    const outdated = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .selectHosts */ .sd)(facts, request);
+    if (failed === undefined || failed.desiredRole === 'nobody' || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, failed)) {
+        if (outdated.some((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, host)))
             return planBeginning(facts, contacted, request);
         const record = buildRecord(facts, request, outdated);
         const why = 'The declared k3s version has changed.';
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .batch */ .vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
     }
-    const unseen = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_3__/* .accessBlocker */ .fo)(facts, failed);
+    const unseen = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_4__/* .accessBlocker */ .fo)(facts, failed);
     if (unseen !== null)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)([unseen]);
-    if (failed.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .runsOlderVersion */ .BE)(failed))
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)([unseen]);
+    if (failed.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(failed))
         return planBeginning(facts, contacted, request, failed);
     const queue = [failed, ...outdated.filter((host) => host !== failed)];
-    const refused = (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_6__/* .checkPathOfFailedNode */ .M)(facts, failed);
+    const refused = (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_7__/* .checkPathOfFailedNode */ .M)(facts, failed);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(refused);
-    const needsRestart = !failed.isInService || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .needsUpgrade */ .CN)(failed, request);
-    const active = { ...(earlier.active ?? (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .stateBeforeRestart */ .OG)(facts, failed)), failed: needsRestart, isLate: false };
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .runSteps */ .rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused);
+    const needsRestart = !failed.isInService || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .needsUpgrade */ .CN)(failed, request);
+    const active = { ...(earlier.active ?? (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .stateBeforeRestart */ .OG)(facts, failed)), failed: needsRestart, isLate: false };
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+}
+function planRenewal(facts, request, earlier) {
+    const selected = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .selectHosts */ .sd)(facts, request);
+    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, earlier).filter((host) => !request.onlyOutdated || host.isCordonedByUs || host.name === earlier.active?.host);
+    const queue = [...new Set([...selected, ...unfinished])];
+    const needsRepeat = selected.some(({ name }) => name === earlier.active?.host);
+    const active = earlier.active && { ...earlier.active, failed: earlier.active.failed || needsRepeat };
+    const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, active };
+    const snapshot = earlier.snapshot === null ? (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .planSnapshot */ ._b)(facts, request, queue) : [];
+    const why = 'The nodes may need other settings than when the restart began.';
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);
 }
 function awaitDeadline(facts, { active }) {
-    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .openDeadline */ .LH)(facts);
+    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .openDeadline */ .LH)(facts);
     if (deadline === null)
         return null;
     const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .batch */ .vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
 }
 
 
@@ -23610,7 +23796,9 @@ function awaitDeadline(facts, { active }) {
 
 
 
-function describeReason(host, { mode }) {
+function describeReason(host, { mode, onlyOutdated }) {
+    if (onlyOutdated)
+        return 'The node lacks a declared k3s setting.';
     if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades)
         return 'A restart was requested.';
     const running = host.nodeVersion;
@@ -23657,12 +23845,12 @@ function planSnapshot(facts, request, queue) {
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3016);
 /* harmony import */ var _core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38668);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79785);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
 /* harmony import */ var _apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56279);
@@ -23670,8 +23858,10 @@ function planSnapshot(facts, request, queue) {
 /* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11009);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35411);
 /* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(33035);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(42145);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(63518);
+/* harmony import */ var _only_outdated_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(79158);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(42145);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(63518);
+
 
 
 
@@ -23713,8 +23903,9 @@ function checkQueue(facts, request, queue) {
     const checkQueuedHost = (host) => (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .requireNotTakenOut */ .a)(facts, host) ??
         (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .checkRestartable */ .Cx)(facts, host)[0] ??
         checkOwnMachine(request, host)[0] ??
-        checkUpgrade(facts, request, host, queue)[0];
-    return queue.filter((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .needsMaintenance */ .Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
+        checkUpgrade(facts, request, host, queue)[0] ??
+        (request.onlyOutdated && !request.usesCommand ? (0,_only_outdated_js__WEBPACK_IMPORTED_MODULE_13__/* .checkSettingsWritten */ .Nc)(facts, host)[0] : undefined);
+    return queue.filter((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .needsMaintenance */ .Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
 }
 function checkOwnMachine({ usesCommand, host: named }, host) {
     const isOwn = usesCommand ? host.current?.isOwnMachine : undefined;
@@ -23740,13 +23931,13 @@ function checkUpgrade(facts, { mode }, host, queue) {
     }
     if (role === 'server' || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(host) || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsNewerVersion */ .iM)(host))
         return [];
-    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
+    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
     if (isRepair && queue[0] === host)
         return (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_12__/* .checkAgentAheadOfServers */ .a)(facts, host);
     for (const [server, running] of (0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts)) {
         const queued = queue.find((each) => each.name === server);
         const version = (queued && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .targetVersionOf */ .FO)(queued)) || running;
-        if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, target))
+        if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, target))
             continue;
         const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
         return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('servers-first', host, message);
@@ -23760,7 +23951,7 @@ function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
     if (allowsUnchanged) {
         if (host.isInService)
             return [];
-        const commands = [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .abandon */ .e9)(record), { kind: 'maintenance', mode, host: host.name }];
+        const commands = [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .abandon */ .e9)(record), { kind: 'maintenance', mode, host: host.name }];
         const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
         return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands));
     }
@@ -23775,10 +23966,10 @@ function checkPreserved(facts, host, record) {
     const member = facts.members.memberOf(host.host)?.name ?? null;
     const keepsRole = (member === null) === (record.active.member === null);
     if (keepsRole && member !== record.active.member) {
-        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .abandon */ .e9)(record))} and begin again.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .abandon */ .e9)(record)));
+        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .abandon */ .e9)(record))} and begin again.`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .abandon */ .e9)(record)));
     }
-    if (!record.active.guarded || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .hasActiveGuards */ .xH)(host))
+    if (!record.active.guarded || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .hasActiveGuards */ .xH)(host))
         return [];
     const rollout = (0,_core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__/* .buildRolloutCommand */ .Ri)(facts.state, [host]);
     const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(rollout)}, then run this again.`;
@@ -24148,7 +24339,8 @@ function unstartedReleaseNote(facts, host) {
 /* harmony export */   FB: () => (/* binding */ findTarget),
 /* harmony export */   X4: () => (/* binding */ retargetsRecord),
 /* harmony export */   eq: () => (/* binding */ continuesRecord),
-/* harmony export */   lj: () => (/* binding */ replacesRestart)
+/* harmony export */   lj: () => (/* binding */ replacesRestart),
+/* harmony export */   mf: () => (/* binding */ renewsRecord)
 /* harmony export */ });
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66619);
@@ -24170,7 +24362,13 @@ function continuesRecord(facts, request, record) {
         return false;
     if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades)
         return findTarget(facts, request) === record.target;
-    return request.usesCommand === record.usesCommand;
+    return request.usesCommand === record.usesCommand && (!request.onlyOutdated || record.onlyOutdated === true);
+}
+function renewsRecord(facts, request, record) {
+    if (record.target !== null || !continuesRecord(facts, request, record))
+        return false;
+    const runsPlaybook = request.allowsUnchanged || Boolean(request.ansibleRun?.playbooks.length);
+    return record.onlyOutdated === true || (runsPlaybook && record.commit !== facts.state.intent.head);
 }
 function retargetsRecord(facts, request, record) {
     if (request.usesCommand || record.usesCommand)
@@ -24187,6 +24385,55 @@ function replacesRestart(facts, request, record) {
         return false;
     const pending = record.pending.flatMap((name) => facts.host(name) ?? []);
     return pending.length > 0 && pending.every((host) => host.desiredRole === 'agent' && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(host));
+}
+
+
+/***/ }),
+
+/***/ 79158:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Nc: () => (/* binding */ checkSettingsWritten),
+/* harmony export */   fI: () => (/* binding */ checkSettingsArrived),
+/* harmony export */   ip: () => (/* binding */ checkSettingsReadable)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
+/* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53268);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
+/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2351);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35411);
+
+
+
+
+
+
+function checkSettingsReadable({ state: { desired } }) {
+    const { name, hosts } = desired.cluster;
+    if (hosts.some(({ tool }) => tool !== 'collection' && tool !== 'unknown'))
+        return [];
+    const fix = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnSettings */ .xk)(desired.cluster, { isDetectable: false, critical: [] });
+    const message = `fleet-role cannot read the k3s settings that your playbook gives ${name}, so leave out ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('only-outdated')}. ${fix}`;
+    return [{ code: 'unknown-state', message, hosts: [] }];
+}
+function checkSettingsWritten({ state }, host) {
+    const configured = host.service(host.host.role)?.listFlags?.();
+    const missing = configured ? (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listDifferingFlags */ .A)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listComparedFlags */ .jM)(host), configured, configured) : [];
+    if (missing.length === 0)
+        return [];
+    const message = `The files on ${host.name} lack the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(missing)}, and a restart alone writes none. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .supplyPlaybook */ .DB)(state.desired.cluster)}`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('needs-command', host, message);
+}
+function checkSettingsArrived({ hosts }) {
+    return hosts.flatMap((host) => {
+        const missing = host.wasStarted ? (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listOutdatedFlags */ .iq)(host) : [];
+        if (missing.length === 0)
+            return [];
+        const message = `k3s on ${host.name} still does not run with the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(missing)}. Make sure that your command writes the setting and restarts k3s, and that no play variable or drop-in overrides it. Then run this again.`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('not-verified', host, message);
+    });
 }
 
 
@@ -24443,13 +24690,15 @@ function halt(facts, halts) {
 /* harmony export */   z4: () => (/* binding */ isLeftForLater),
 /* harmony export */   zK: () => (/* binding */ listUnfinishedHosts)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50264);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8345);
 /* harmony import */ var _core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32541);
-/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21809);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(21809);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2351);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+
 
 
 
@@ -24461,10 +24710,12 @@ function selectHosts(facts, request) {
     const selected = facts.hosts.filter((host) => isSelected(facts, host, request));
     const isLeader = ({ name }) => name === facts.state.observed.leader;
     const leaderLast = selected.toSorted((a, b) => Number(isLeader(a)) - Number(isLeader(b)));
-    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__/* .ROLES */ .gg.flatMap((role) => leaderLast.filter(({ desiredRole }) => desiredRole === role));
+    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__/* .ROLES */ .gg.flatMap((role) => leaderLast.filter(({ desiredRole }) => desiredRole === role));
 }
 function isSelected(facts, host, request) {
-    if (!needsMaintenance(host, request) || (request.followsApply && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host)))
+    if (!needsMaintenance(host, request) || (request.followsApply && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM)(host)))
+        return false;
+    if (request.onlyOutdated && !(0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOutdatedSettings */ .Cl)(host))
         return false;
     if (request.host !== null)
         return host.name === request.host;
@@ -24479,12 +24730,12 @@ function needsMaintenance(host, request) {
 }
 function needsUpgrade(host, { mode, host: named }) {
     const isVersionInDoubt = host.name === named && host.keepsExiting;
-    return _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && (isVersionInDoubt || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsVersion */ .hu)(host));
+    return _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && (isVersionInDoubt || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(host));
 }
-const declaredRoles = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
+const declaredRoles = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
 function listPendingNames({ state }, { pending }) {
     const roles = declaredRoles(state.desired.cluster);
-    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__/* .ROLES */ .gg.flatMap((role) => pending.filter((name) => roles.get(name) === role));
+    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__/* .ROLES */ .gg.flatMap((role) => pending.filter((name) => roles.get(name) === role));
 }
 function listUnfinishedHosts(facts, record) {
     const planned = new Map(facts.hosts.map((host) => [host.name, host]));
@@ -24495,13 +24746,14 @@ function listUnfinishedHosts(facts, record) {
         .toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)) || Number(isDrained(b)) - Number(isDrained(a)));
 }
 function isLeftForLater(facts, host) {
-    const active = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active;
+    const active = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.active;
     const isAgentInProgress = active?.host === host.name && active.member === null && !active.awaitsWorkloads;
     const isAway = (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
     return isAway && !isAgentInProgress;
 }
 function catchesUpLater(facts, request, host) {
-    if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.host !== null || !isLeftForLater(facts, host))
+    const hasEvidence = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.onlyOutdated;
+    if (!hasEvidence || request.host !== null || !isLeftForLater(facts, host))
         return false;
     return request.followsApply === true || !(host.answersSsh || host.isTakenOut);
 }
@@ -24549,16 +24801,16 @@ function catchesUpLater(facts, request, host) {
 
 
 
-function resume({ mode, host }) {
-    return { kind: 'maintenance', mode, ...(host !== null && { host }) };
+function resume({ mode, host, onlyOutdated }) {
+    return { kind: 'maintenance', mode, ...(host !== null && { host }), ...(onlyOutdated && { onlyOutdated }) };
 }
-function ownOptions({ allowsUnchanged }) {
-    if (!allowsUnchanged)
+function ownOptions({ allowsUnchanged, onlyOutdated }) {
+    if (!allowsUnchanged || onlyOutdated)
         return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionToChange */ .fN)('command')}`;
     return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionToChange */ .fN)('allow-unchanged')}`;
 }
 function abandon(record) {
-    return { ...resume(record), abandon: true };
+    return { ...resume({ ...record, onlyOutdated: undefined }), abandon: true };
 }
 function orAbandon(record, remedy) {
     return { ...remedy, fallback: [abandon(record)] };
@@ -24686,6 +24938,8 @@ function describeDifference(record, request) {
     if (request.host !== record.host) {
         return `It covers ${record.host ?? 'every host'}, but this run is for ${request.host ?? 'every host'}.`;
     }
+    if (request.usesCommand === record.usesCommand)
+        return `It began without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('only-outdated')}.`;
     const [began, now] = record.usesCommand ? ['with', 'none'] : ['without', 'one'];
     return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
@@ -24700,7 +24954,7 @@ function describeDeferred(record, hosts) {
     if (unreachable.length > 0)
         fixes.push(describeUnreachableHosts(record, unreachable));
     const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
-    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes.`;
+    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
     const reconnect = names.map((host) => ({ kind: 'reconnect', host }));
     const actions = [...reconnect, ...uncordons, record.usesCommand ? { kind: 'manual' } : resume(record)];
     return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
@@ -28078,6 +28332,8 @@ function describeRefused(report, goal, plan) {
 function describeNothingToDo({ request }, { cluster, notes }) {
     if (request.abandons)
         return `Nothing to do: ${cluster.name} has no unfinished maintenance.`;
+    if (request.onlyOutdated)
+        return 'Nothing to do: no working node lacks a k3s setting that fleet-role can compare.';
     const skipped = notes.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : []));
     const all = skipped.length === 0 ? 'every node' : `every node except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(skipped)}`;
     return `Nothing to do: ${request.host ?? all} runs the declared k3s version.`;
@@ -30354,15 +30610,17 @@ function withNextRestarts(summary, { mayRestart = [], impact, notes, drift }) {
 /* harmony export */   lh: () => (/* binding */ suggestDryRun),
 /* harmony export */   sQ: () => (/* binding */ comparesNothing)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
-/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18218);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81091);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52759);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(5423);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31891);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79785);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
+/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18218);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81091);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52759);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5423);
+
 
 
 
@@ -30376,14 +30634,15 @@ const REASONS = [
     explainSkippedDriftCheck,
     explainEncryptedEdit,
     explainUnmanagedHosts,
-    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinishedAdoption */ .n5)(plan),
+    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_7__/* .describeUnfinishedAdoption */ .n5)(plan),
     explainNeedlessRejoin,
     explainVersionChange,
     explainPossibleAdoption,
+    explainSettingChange,
     explainMatchingHosts,
 ];
 function explainNoSteps(report, plan) {
-    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
+    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
 }
 function findReason(report, plan) {
     for (const reason of REASONS) {
@@ -30396,13 +30655,13 @@ function findReason(report, plan) {
 function describeUnchangedClusters(report, plans) {
     if (plans.length === 0)
         return [];
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
     if (!plans.some((plan) => comparesNothing(report, plan)))
         return [`Nothing to do in ${names}.`];
     return [`No hosts were compared, and there is no edit to plan in ${names}.`, suggestDryRun()];
 }
 function comparesNothing(report, plan) {
-    const isOffline = !report.plan.observed && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
+    const isOffline = !report.plan.observed && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
     if (!isOffline || plan.cluster.isEnabled !== true)
         return false;
     if (plan.base !== null && hasUnreadableBase(plan))
@@ -30412,18 +30671,18 @@ function comparesNothing(report, plan) {
     return report.sameInventory || plan.base === null;
 }
 function suggestDryRun() {
-    const dryRun = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .flagOf */ .iP)('dry-run'));
+    const dryRun = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('apply', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('dry-run'));
     return `To see what an apply would change on the hosts, run ${dryRun}.`;
 }
 function explainSkippedDriftCheck(report, { cluster }) {
-    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
+    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
         return null;
     return `Not checked: ${describeNotEnabled(cluster)}.`;
 }
 function explainEncryptedEdit(_report, { cluster }) {
     if (!cluster.warnings.some(({ code }) => code === 'encrypted-edit'))
         return null;
-    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
+    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(cluster)}`;
 }
 function explainUnmanagedHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== false)
@@ -30433,30 +30692,30 @@ function explainUnmanagedHosts(report, plan) {
 function explainVersionChange(report, plan) {
     const { cluster } = plan;
     const changes = cluster.versionChanges ?? [];
-    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(hosts.length, 'host')}`);
+    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(plan, changes, (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(versions), report.plan.observed)}`;
+    return `No role changes. ${describeVersionChanges(plan, changes, (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
 function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis }, changes, versions, isObserved) {
-    if (changes.every(({ to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to ?? '') === null))
+    if (changes.every(({ to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
-    if (changes.every(({ from, to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
+    if (changes.every(({ from, to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
         const others = settings?.upgradesOnApply && !isObserved && !basis
             ? ' It drains and upgrades any node that runs an older release.'
             : '';
         return `The declared k3s version ${isObserved || basis ? 'is older than the one that runs' : 'goes back'} (${versions}), but an apply downgrades no working node.${others}`;
     }
-    if (!isEnabled || changes.some(({ from }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(from ?? '', _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq)))
+    if (!isEnabled || changes.some(({ from }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(from ?? '', _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
     const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
     if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
         return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
-    return `The k3s version (${versions}) is left to ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade')}.`;
+    return `The k3s version (${versions}) is left to ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')}.`;
 }
 function explainPossibleAdoption({ merge }, { cluster, mayAdopt, basis }) {
     if (!mayAdopt)
@@ -30471,14 +30730,27 @@ function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
     return (`Nothing to do: ${healthyRejoinTarget} is a healthy etcd voter. ` +
         'A rejoin replaces only the member of a server that does not work.');
 }
+function explainSettingChange(_report, { cluster }) {
+    if (!cluster.warnings.some(({ code }) => code === 'setting-change'))
+        return null;
+    const owner = (0,_core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_0__/* .toolOf */ .wS)(cluster.hosts[0]).isRerunnable ? 'your playbook' : 'you';
+    return `No role changes. The edited k3s settings are left to ${owner}.`;
+}
 function explainMatchingHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== true)
         return null;
-    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .isHostNote */ .Di)(note) || note.code === 'hosts-headscale');
-    const exceptions = [...new Set(notes.flatMap(({ hosts }) => hosts))];
-    if (exceptions.length === 0)
-        return describeNothingToDo(report, plan, 'every host matches the inventory');
-    return describeNothingToDo(report, plan, `every host except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
+    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .isHostNote */ .Di)(note) || /^(?:hosts-headscale|settings-outdated)$/.test(note.code));
+    const exceptions = new Set(notes.flatMap(({ hosts }) => hosts));
+    const isConfirmed = (others) => others?.every((name) => exceptions.has(name)) === true;
+    const compared = ['role', 'join URL'];
+    if (isConfirmed(plan.unconfirmed?.release))
+        compared.push('k3s release');
+    if (isConfirmed(plan.unconfirmed?.settings))
+        compared.push('the k3s settings that could be compared');
+    const matches = `matches the inventory in ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(compared)}`;
+    if (exceptions.size === 0)
+        return describeNothingToDo(report, plan, `every host ${matches}`);
+    return describeNothingToDo(report, plan, `every host except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)([...exceptions])} ${matches}`, 'No changes:');
 }
 function explainByEdit(report, plan) {
     const { cluster, base, changes } = plan;
@@ -30488,28 +30760,28 @@ function explainByEdit(report, plan) {
         return describeNothingToDo(report, plan, describeSameInventory(report, plan));
     if (hasUnreadableBase(plan) && (base === null || changes.length === 0)) {
         const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
-        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
+        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(cluster)}`;
     }
     if (base === null)
         return describeNothingToDo(report, plan, 'there is no base commit to compare with');
     if (changes.length > 0)
-        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .Sn)(plan)} No steps are needed on the hosts.`;
+        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_7__/* .describePurpose */ .Sn)(plan)} No steps are needed on the hosts.`;
     return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
 }
 function describeSameInventory({ plan: { inventory, head } }, { base }) {
     const unchanged = `${inventory ?? 'the inventory'} and its variable files have not changed`;
     if (base !== head)
         return unchanged;
-    return `${unchanged} since the last commit (use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
+    return `${unchanged} since the last commit (use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
 }
 function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
-    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan).length > 0)
+    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describePossibleRestarts */ .F5)(plan).length > 0)
         return 'No role changes.';
     if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.lacksPrerequisite)
         return `Otherwise there is nothing to do: ${why}.`;
     if (comparesNothing(report, plan))
-        return `No hosts were compared, and ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
-    return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
+        return `No hosts were compared, and ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(plan.cluster)}`;
+    return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(plan.cluster)}`;
 }
 function describeNotEnabled({ name }) {
     return `fleet_role_enabled is not true, so fleet-role does not manage ${name}`;
@@ -30929,7 +31201,8 @@ const MAJOR_EFFECTS = [
     ['set-datastore-aside', word('sets', 'set', 'aside the datastore on')],
     ['delete-node', word('deletes', 'deleted', 'the Node of')],
     ['start-service', word('starts', 'started', 'k3s on')],
-    [_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .restartsService */ .qM, word('restarts', 'restarted', 'k3s on')],
+    ['restart-service', word('restarts', 'restarted', 'k3s on')],
+    ['run-command', word('runs', 'ran', 'your command for')],
     [(step) => (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .restartsService */ .qM)(step) && 'version' in step, word('installs', 'installed', 'the declared k3s version on')],
     ['await-voter', word('verifies', 'verified', 'the etcd membership of')],
     ['uncordon', word('uncordons', 'uncordoned')],
@@ -35721,6 +35994,36 @@ function nodeBeforeRestart({ node }) {
 
 /***/ }),
 
+/***/ 2351:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Cl: () => (/* binding */ hasOutdatedSettings),
+/* harmony export */   iq: () => (/* binding */ listOutdatedFlags),
+/* harmony export */   jM: () => (/* binding */ listComparedFlags)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
+
+function listComparedFlags(facts) {
+    const { host, node } = facts;
+    if (host.tool === 'unknown' || node?.flags === undefined)
+        return [];
+    if (!facts.isInService || facts.isTakenOut || facts.runningRole !== facts.desiredRole)
+        return [];
+    const { flags } = host.provisioning.settingsAs(host.role);
+    return flags.some(_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .isComparable */ .n9) ? flags : [];
+}
+function listOutdatedFlags(host) {
+    const configured = host.service(host.host.role)?.listFlags?.();
+    return (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listDifferingFlags */ .A)(listComparedFlags(host), host.node?.flags ?? [], configured);
+}
+function hasOutdatedSettings(host) {
+    return listOutdatedFlags(host).length > 0;
+}
+
+
+/***/ }),
+
 /***/ 85324:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -40485,6 +40788,17 @@ function readCriticalFlags(service) {
     });
     return (0,critical_flags/* criticalFlagsOf */.uj)(flags);
 }
+function listConfiguredFlags(service) {
+    if (findCommandVariable(service) !== undefined)
+        return undefined;
+    const main = service.files.find(({ kind }) => kind === 'config');
+    return service.files.flatMap((file) => {
+        if (file.kind === 'environment')
+            return [];
+        const place = file.kind === 'config' && file !== main ? 'drop-in' : file.kind;
+        return file.settings.flatMap(({ flag, values }) => (values.length === 0 ? ['true'] : values).map((value) => ({ flag, value, place })));
+    });
+}
 function findContainerdSocket(services) {
     const [endpoint] = services.flatMap((service) => valueOfFlag(service, 'container-runtime-endpoint') ?? []);
     return endpoint?.replace('unix://', '') ?? K3S_CONTAINERD;
@@ -42314,6 +42628,7 @@ function observation_observeService(machine, role) {
         regradeLevel: unit.runs === 'server'
             ? (0,host/* parseRegradeLevel */.YE)(machine.files.get(`${machine.dataDir}/${paths/* REGRADE_LEVEL */.Es}`)?.text)
             : undefined,
+        listFlags: () => listConfiguredFlags(unit),
         criticalFlags: readCriticalFlags(unit),
         splitFlag: host/* SPLIT_FLAGS */.td.find((flag) => isFlagOn(unit, flag)),
     };
@@ -44521,7 +44836,7 @@ function parseMaintenance(text) {
     try {
         const stored = JSON.parse(text);
         const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } = stored;
-        const { allowsUnchanged, unchanged } = stored;
+        const { allowsUnchanged, onlyOutdated, commit, unchanged } = stored;
         const isValid = restart_record/* MAINTENANCE_MODES */.l.includes(mode) &&
             typeof usesCommand === 'boolean' &&
             [clusters, pending, finished, unchanged ?? []].every((names) => names.every(isText)) &&
@@ -44532,6 +44847,10 @@ function parseMaintenance(text) {
         let parsed = { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active };
         if (allowsUnchanged === true)
             parsed = { ...parsed, allowsUnchanged };
+        if (onlyOutdated === true)
+            parsed = { ...parsed, onlyOutdated };
+        if (isText(commit))
+            parsed = { ...parsed, commit };
         if (unchanged)
             parsed = { ...parsed, unchanged };
         return parsed;
@@ -44681,16 +45000,15 @@ function findVpnSettings(settings) {
     const usesVpn = /"(?:--vpn-auth(?:-file)?|K3S_VPN_AUTH(?:_FILE)?)"/.test(settings);
     return usesVpn ? { hasNodeIp: /"(?:--node-ip|-i)"/.test(settings) } : undefined;
 }
-const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
 function parseNodeArgs(text) {
     const words = parseWords(text);
     return words?.flatMap((word, index) => {
-        const flag = word.slice(2);
-        if (!word.startsWith('--') || !node_flags/* NODE_FLAGS */.FU.has(flag) || MACHINE_SPECIFIC_FLAG.test(flag))
+        const [, name, attached] = /^--?([a-z][\w-]*)(?:=(.*))?$/s.exec(index === 0 ? '' : word) ?? [];
+        if (name === undefined || /^--[\w-]+-arg$/.test(words[index - 1] ?? ''))
             return [];
-        return (0,node_flags/* itemsIn */.Un)(flag, readValue(flag, words[index + 1], words[index + 2]))
-            .filter((value) => !(0,taints/* hasRoleKey */.G$)(value))
-            .map((value) => ({ flag, value }));
+        const flag = node_flags/* SHORT_FLAGS */.bV[name] ?? name;
+        const values = (0,node_flags/* itemsIn */.Un)(flag, attached ?? readValue(flag, words[index + 1], words[index + 2]));
+        return values.flatMap((value) => (value === '' ? [] : { flag, value }));
     });
 }
 function parseServerArgs(text) {
@@ -44706,7 +45024,7 @@ function parseWords(text) {
     }
 }
 function readValue(flag, next = '-', afterNext) {
-    if (!next.startsWith('-'))
+    if (!/^-(?!\d)/.test(next))
         return next;
     if (!flag.endsWith('-arg'))
         return 'true';
@@ -45719,7 +46037,7 @@ async function withConfidentialOutput(context, command) {
 
 /***/ }),
 
-/***/ 87959:
+/***/ 91612:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -46285,9 +46603,68 @@ function serversLacking(name, { hosts, servers: { length } }, inventory) {
     });
 }
 
+// EXTERNAL MODULE: ./lib/core/fleet/compare-flags.js
+var compare_flags = __webpack_require__(3969);
+// EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
+var node_flags = __webpack_require__(53268);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/advice.js
+var advice = __webpack_require__(67322);
+;// CONCATENATED MODULE: ./lib/core/fleet/diff/setting-edits.js
+
+
+
+
+
+
+const UNREAD_SETTINGS = new RegExp(String.raw `^(?:k3s_\w*(?:config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${variables/* PREFIX */.H3}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`);
+function settingEdits(edit) {
+    const edits = edit.kept.flatMap((pair) => (pair.old.role === pair.host.role ? compareSettings(edit, pair) : []));
+    if (edits[0] === undefined)
+        return [];
+    const hosts = edits.map(({ host }) => host);
+    const variables = [...new Set(edits.flatMap((each) => each.variables))];
+    const sentences = [`An apply does not write the edit of ${(0,lists/* formatList */.ki)(variables)} to ${(0,lists/* formatList */.ki)(hosts)}.`];
+    if (edits.some(({ changesTaint }) => changesTaint))
+        sentences.push('A restart does not change the taints of a Node either, so make that change with kubectl taint too.');
+    if (edits.some(({ removesLabel }) => removesLabel))
+        sentences.push('k3s never removes a label from a Node, so remove it with kubectl label too.');
+    const isDetectable = edits.every((each) => each.isDetectable);
+    const critical = edits.flatMap((each) => each.critical);
+    sentences.push((0,advice/* adviseOnSettings */.xk)(edit.after, { isDetectable, critical, awaitsApply: true }));
+    const { file, line } = edit.inventory.valuesOf(edits[0].host, variables[0] ?? '')[0] ?? discovered_cluster/* NO_LOCATION */.Yj;
+    return [{ code: 'setting-change', message: sentences.join(' '), file, line, hosts }];
+}
+function compareSettings(edit, { old, host }) {
+    const before = old.provisioning.settingsAs(host.role).flags;
+    const after = host.provisioning.settingsAs(host.role).flags;
+    const removed = before.filter((each) => !(0,node_flags/* hasFlag */.Lt)(after, each));
+    const changed = [...after.filter((each) => !(0,node_flags/* hasFlag */.Lt)(before, each)), ...removed].filter(({ flag }) => !compare_flags/* MANAGED_FLAGS */.mp.includes(flag));
+    const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
+    const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
+    const textOf = (inventory, owner, name) => JSON.stringify(inventory.valuesOf(owner, name)[0]?.written ?? null);
+    const unread = names
+        .filter((name) => UNREAD_SETTINGS.test(name) || inTemplates.includes(name))
+        .filter((name) => textOf(edit.baseInventory, old.name, name) !== textOf(edit.inventory, host.name, name));
+    const variables = [...changed.map(({ variable }) => variable), ...unread];
+    if (variables.length === 0)
+        return [];
+    const flags = changed.map(({ flag }) => flag);
+    return [
+        {
+            host: host.name,
+            variables,
+            isDetectable: (0,compare_flags/* listDifferingFlags */.A)(after, before, []).length > 0,
+            critical: host.role === 'server' ? (0,compare_flags/* listCriticalChanges */.vx)(flags, before, after) : [],
+            changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
+            removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),
+        },
+    ];
+}
+
 // EXTERNAL MODULE: ./lib/core/fleet/diff/version-edits.js
 var version_edits = __webpack_require__(13950);
 ;// CONCATENATED MODULE: ./lib/core/fleet/diff/check-edit.js
+
 
 
 
@@ -46334,6 +46711,7 @@ function checkEdit({ fleet, inventory }, base, changed) {
             ...(0,version_edits/* movesOnOldVersion */.fi)(edit),
             ...(0,playbook_effects/* lateLanAddresses */.u6)(edit),
             ...versions.warnings,
+            ...settingEdits(edit),
             ...sshAddresses(edit),
             ...lostFirstServerFlags(edit),
             ...formerServerReferences(edit),
@@ -49216,8 +49594,8 @@ async function finish(run, formerAgents) {
 
 // EXTERNAL MODULE: ./lib/core/report/step-descriptions.js
 var step_descriptions = __webpack_require__(21688);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 15 modules
-var invocation_context = __webpack_require__(87959);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 16 modules
+var invocation_context = __webpack_require__(91612);
 ;// CONCATENATED MODULE: ./lib/engine/commands/confirmation/confirm-plans.js
 
 
@@ -49678,6 +50056,7 @@ var exit_lines = __webpack_require__(85330);
 
 
 
+
 async function checkDrift(first, history, clients) {
     const facts = (0,assess/* factsOf */.xS)(first);
     const edit = await readUnappliedEdit(facts, history);
@@ -49694,7 +50073,8 @@ async function checkDrift(first, history, clients) {
     if (!plan.cluster.valid)
         return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
     const editedHosts = listEditedHosts(edit);
-    plan = { ...plan, notes: [...(0,drift/* buildDriftNotes */.jq)(factsAtHead, intent.head, editedHosts), ...plan.notes] };
+    const notes = [...(0,drift/* buildDriftNotes */.jq)(factsAtHead, intent.head, editedHosts), ...plan.notes];
+    plan = { ...plan, notes, unconfirmed: (0,plan_plan/* findUnconfirmedHosts */.tQ)(factsAtHead) };
     if (clients === undefined)
         return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
     const hasSuspects = (0,bad_release/* listSuspectHosts */.v)(factsAtHead).length > 0 && facts.members.isApiUp;
@@ -50570,6 +50950,8 @@ function requireManagedServer({ fleets, settings }) {
     }
 }
 
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/match-record.js
+var match_record = __webpack_require__(17146);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
 // EXTERNAL MODULE: ./lib/core/inventory/paths.js
@@ -50758,7 +51140,8 @@ function createMaintenanceRequest(settings, run) {
         ...run,
         host: settings.host,
         usesCommand: settings.command !== null,
-        allowsUnchanged: settings.allowUnchanged,
+        allowsUnchanged: settings.allowUnchanged || (settings.onlyOutdated && settings.command !== null),
+        onlyOutdated: settings.onlyOutdated,
         abandons: settings.abandon,
         timeoutSeconds: settings.stepTimeout,
     };
@@ -50791,6 +51174,7 @@ async function prepareOperatorCommand(context) {
 
 
 
+
 async function restart(request) {
     const context = await withMaintenanceRequest('restart', selectForNodeOperation(request));
     const runCommand = await prepareOperatorCommand(context);
@@ -50808,6 +51192,12 @@ async function restart(request) {
 }
 function omitFinishedClusters(assessments) {
     const records = assessments.map((assessment) => (0,maintenance_progress/* currentMaintenance */.hy)((0,assess/* factsOf */.xS)(assessment)));
+    const isRenewed = assessments.some((assessment, index) => {
+        const [request, record] = [assessment.intent.maintenance, records[index]];
+        return request && record && (0,match_record/* renewsRecord */.mf)((0,assess/* factsOf */.xS)(assessment), request, record);
+    });
+    if (isRenewed)
+        return assessments;
     return assessments.filter(({ input }, index) => {
         if (records[index])
             return true;
@@ -51287,8 +51677,8 @@ var base_commit = __webpack_require__(51549);
 var origin = __webpack_require__(2328);
 // EXTERNAL MODULE: ./lib/engine/revisions/fleet-reader.js + 2 modules
 var fleet_reader = __webpack_require__(12410);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 15 modules
-var invocation_context = __webpack_require__(87959);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 16 modules
+var invocation_context = __webpack_require__(91612);
 // EXTERNAL MODULE: ./lib/adapters/github/earlier-runs.js
 var earlier_runs = __webpack_require__(86317);
 // EXTERNAL MODULE: ./lib/adapters/github/state-record.js
@@ -51791,7 +52181,7 @@ class Progress {
 /* harmony import */ var _engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10431);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98821);
 /* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79574);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87959);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91612);
 
 
 
@@ -54625,6 +55015,8 @@ var fix_order = __webpack_require__(95609);
 var status_candidates = __webpack_require__(83474);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/own-pod.js
 var own_pod = __webpack_require__(24810);
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/settings.js
+var settings = __webpack_require__(69695);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/versions.js
 var cluster_versions = __webpack_require__(53411);
 // EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
@@ -54894,6 +55286,7 @@ function checkSnapshotAge(facts, { snapshot }, evidence) {
 
 
 
+
 function findClusterProblems(facts, readings, evidence) {
     return [
         ...checkAvailability(facts, readings, evidence),
@@ -54908,6 +55301,7 @@ function findClusterProblems(facts, readings, evidence) {
         ...checkAdoption(facts, readings),
         ...checkUnfinishedMaintenance(facts, evidence),
         ...checkVersions(facts, evidence),
+        ...checkSettings(facts),
     ];
 }
 function checkLock({ members }, readings, { lock }) {
@@ -54970,6 +55364,9 @@ function checkVersions(facts, { versions }) {
         ...(0,cluster_versions/* findAgentsAhead */.$)(facts).map((found) => (0,fault/* errorFromAdvice */.tE)('version-skew', found.hosts, (0,finding/* findingToAdvice */.hr)(found))),
         ...differences.map((found) => (0,fault/* warning */.$e)('version-differs', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text)),
     ];
+}
+function checkSettings(facts) {
+    return (0,settings/* findOutdatedSettings */.z)(facts).map((found) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromAdvice */.tE)('settings-outdated', found.hosts, (0,finding/* findingToAdvice */.hr)(found))));
 }
 
 // EXTERNAL MODULE: ./lib/core/operations/refusal.js
@@ -55396,6 +55793,7 @@ const INVENTORY_DIFFERENCES = [
     'ghost-member',
     'unlisted-node',
     'version-differs',
+    'settings-outdated',
     'restart-pending',
 ];
 function explainBySituation(situation, problems, facts) {

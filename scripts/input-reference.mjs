@@ -13,7 +13,7 @@ const GROUPS = {
   'Previews and checks': 'dry-run observe measure ignore-preflight require-reviewed-plan',
   Reports: 'check-run check-name comment drift-issue',
   'Drains and timeouts': 'drain drain-timeout runner-selector step-timeout lock-timeout',
-  'Restarts and upgrades': 'rollout command allow-unchanged k3s-mirror abandon',
+  'Restarts and upgrades': 'rollout command allow-unchanged only-outdated k3s-mirror abandon',
   'Lost hosts and recovery': 'force-unreachable snapshot confirm allow-rollback',
   'Reading the inventory': 'playbook-dir cluster-groups server-groups agent-groups',
   'Repository and commits': 'repository branch ref base-ref token',

@@ -93,7 +93,7 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
     group: 'Maintenance',
     description: 'Drain and restart each node, or HOST (experimental)',
     page: 'docs/guide/reboot-or-restart.md',
-    common: 'inventory command allow-unchanged abandon dry-run yes',
+    common: 'inventory command allow-unchanged only-outdated abandon dry-run yes',
     others: MAINTAINS,
   },
   upgrade: {

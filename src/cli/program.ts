@@ -75,6 +75,7 @@ const VALUES: Readonly<Record<string, string>> = {
 const SHARED_HELP: Readonly<Record<string, string>> = {
   'allow-rollback': 'Allow applying a commit whose history lacks the last applied commit. A revert does not need this.',
   'allow-unchanged': 'Accept a node on which the command succeeds without restarting k3s.',
+  'only-outdated': 'Select only the nodes that do not run a declared k3s setting, and confirm that it arrives.',
   confirm: 'Confirm with the name of the cluster, instead of typing the name at the prompt.',
   'dry-run': 'Observe the hosts and show the plan without changing anything.',
   'force-unreachable':

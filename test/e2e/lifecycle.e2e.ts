@@ -29,6 +29,7 @@ import { ManagedFleet } from './managed-fleet.js';
 import { expectMergesToMatchChecks, REVIEWED } from './merges.js';
 import { rerunLimits } from './playbook-advice.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
+import { expectSettingToArrive } from './setting-edit.js';
 
 // One fleet from adoption to controller off, through the bundle and the events of a workflow.
 
@@ -495,6 +496,12 @@ if (hasVolumes && coversEveryOperation) {
 stage('no file that was written since the last playbook run shows the token to other users', async () => {
   expect.soft(await readableTokens(fleet, provisionedAt)).toEqual([]);
 });
+
+if (tool === 'k3s-ansible') {
+  stage('a merged setting of the agents is reported until the advised restart has brought it to them', () =>
+    expectSettingToArrive(managed, ['mini-4', 'mini-5']),
+  );
+}
 
 if (tool === 'collection-mac') {
   stage('no script used an option that macOS lacks', async () => {

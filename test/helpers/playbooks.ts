@@ -16,18 +16,19 @@ export function guidePlaybook(title: string, name: string): string {
   return readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 }
 
-/** The arguments of the guide's `fleet-role` command that runs this playbook one node at a time. */
-export function guideRecipe(playbook: string, inventory: string): readonly string[] {
+/** The arguments of the guide's `fleet-role` command that runs this playbook one node at a time, with this option. */
+export function guideRecipe(playbook: string, inventory: string, option = '--allow-unchanged'): readonly string[] {
   const lines = blocks('sh', sectionOf('docs/guide/run-your-playbook.md', 'One node at a time'));
-  const line = lines.find((each) => each.startsWith('fleet-role ') && each.includes(` ${playbook} `));
+  const line = lines.find((each) => each.startsWith(`fleet-role restart ${option} `) && each.includes(` ${playbook} `));
   if (line === undefined) throw new Error(`the guide has no recipe for ${playbook}`);
   return split(line.replace('INVENTORY', inventory)).slice(1);
 }
 
 /** The same recipe as inputs of the Action. */
-export function guideRecipeInputs(playbook: string, inventory: string): Record<string, string> {
-  const options = { command: { type: 'string' }, 'allow-unchanged': { type: 'boolean' } } as const;
-  const [mode, ...args] = guideRecipe(playbook, inventory);
+export function guideRecipeInputs(...recipe: Parameters<typeof guideRecipe>): Record<string, string> {
+  const box = { type: 'boolean' } as const;
+  const options = { command: { type: 'string' }, 'allow-unchanged': box, 'only-outdated': box } as const;
+  const [mode, ...args] = guideRecipe(...recipe);
   const given = Object.entries(parseArgs({ args, options }).values).map(([name, value]) => [name, String(value)]);
   return { mode, ...Object.fromEntries(given) };
 }

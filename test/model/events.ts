@@ -6,6 +6,7 @@ import {
   machineOf,
   quiesce,
   reboot,
+  type Settings,
   type State,
   settle,
   start,
@@ -29,6 +30,8 @@ export interface Inventory {
   readonly version?: string | undefined;
   /** The hosts that have a `k3s_version` of their own. */
   readonly versions?: Readonly<Record<string, string>> | undefined;
+  /** `extra_server_args` and `extra_agent_args`. An inventory with settings also has k3s-ansible's other variables. */
+  readonly settings?: Settings | undefined;
 }
 
 /** `reset.yml` removes k3s and its data, but none of fleet-role's files. */
@@ -208,6 +211,7 @@ export function playbook(
     const configured = withMachine(before, name, {
       [role]: 'off',
       k3s: download(machineOf(before, name), declaredFor(inventory, name)),
+      ...(inventory.settings && { settings: inventory.settings }),
       token: true,
       join: name === first ? (joinFile?.host ?? '') : (state.endpoint ?? first),
       initsEtcd: name === first && servers.length > 1,

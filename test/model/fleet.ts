@@ -73,9 +73,13 @@ export interface Machine {
   readonly hostname?: string | undefined;
   /** The name of the machine's Node and member. It follows the hostname when k3s registers anew. */
   readonly nodeName?: string | undefined;
+  /** The flags that the playbook has written for each role, as words. Left out where settings are not modelled. */
+  readonly settings?: Settings | undefined;
   /** k3s's versions, and how often it has started. Left out where states are enumerated. */
   readonly k3s?: K3s | undefined;
 }
+
+export type Settings = Readonly<Partial<Record<Role, readonly string[]>>>;
 
 export const MIGRATION_FAULTS = ['serves nothing', 'serves a part', 'keeps exiting'] as const;
 export type MigrationFault = (typeof MIGRATION_FAULTS)[number];
@@ -123,6 +127,8 @@ export interface ModelNode {
   /** The cordon is another client's. */
   readonly isCordonForeign?: boolean;
   readonly address?: string;
+  /** The annotation `k3s.io/node-args`. */
+  readonly args?: readonly string[];
 }
 
 export interface State {
@@ -326,7 +332,14 @@ export function start(state: State, name: string, role: Role): State {
   const { k3s, [role]: before } = machineOf(state, name);
   if (k3s === undefined || before === 'runs' || !isActive(machineOf(after, name)[role])) return after;
   const running = hasBrokenRelease(state, name, role) ? k3s.running : k3s.installed;
-  return withMachine(after, name, { k3s: { ...k3s, running, starts: k3s.starts + 1 } });
+  return publishArguments(withMachine(after, name, { k3s: { ...k3s, running, starts: k3s.starts + 1 } }), name, role);
+}
+
+/** A k3s that works publishes its arguments on its Node. */
+export function publishArguments(state: State, name: string, role: Role): State {
+  const { settings, [role]: service } = machineOf(state, name);
+  if (settings === undefined || service !== 'runs' || !(name in state.nodes)) return state;
+  return withNode(state, name, { args: [role, ...(settings[role] ?? [])] });
 }
 
 export function hasBrokenRelease(state: State, name: string, role: Role): boolean {
@@ -428,7 +441,8 @@ export function transitions(state: State): readonly (readonly [string, State])[]
     if (target !== null && named !== null) {
       const id = state.nextId;
       const joined = withMembers(named, target, [...members, { host: name, id, votes: false }]);
-      const node = target === 0 ? withNode(joined, name, { hasServerMetadata: true }) : joined;
+      const node =
+        target === 0 ? publishArguments(withNode(joined, name, { hasServerMetadata: true }), name, 'server') : joined;
       found.push([
         `${name} joins`,
         { ...withMachine(node, name, { data: { cluster: target, member: id } }), nextId: id + 1 },

@@ -177,6 +177,22 @@ export const upgrades = fc.record({
   before: fc.constantFrom(0, 0, 2, null, null, null),
   events: fc.array(upgradeEvent, { minLength: 1, maxLength: 7, size: 'max' }),
 });
+/** The owner edits a label of one role, or runs the playbook through `restart`, perhaps one that writes nothing. */
+const settingEvent = fc.oneof(
+  { arbitrary: fc.record({ labelOf: fc.constantFrom('agent', 'agent', 'server'), value: fc.nat(3) }), weight: 6 },
+  {
+    arbitrary: fc.record({
+      playbook: fc.constantFrom('only outdated', 'only outdated', 'every node', 'writes nothing'),
+      run: commandEvent,
+    }),
+    weight: 7,
+  },
+  { arbitrary: fc.record({ fault: fc.constant('is cut off'), host: choice }), weight: 2 },
+  { arbitrary: returnEvent, weight: 2 },
+  { arbitrary: editEvent, weight: 1 },
+);
+/** Like an upgrade, a restart needs a healthy cluster, so these events follow the repair of everything else. */
+export const settingEvents = fc.array(settingEvent, { minLength: 2, maxLength: 8, size: 'max' });
 export const sequence = fc.record({
   events: fc.array(
     fc.oneof(
@@ -215,6 +231,8 @@ export const sequence = fc.record({
   ),
   /** Three servers and no other machine, in place of `roles`. */
   hasOnlyServers: fc.constantFrom(false, false, false, false, true),
+  /** Only under systemd. */
+  settings: fc.option(settingEvents, { freq: 2 }),
 });
 
 export type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;

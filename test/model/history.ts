@@ -4,8 +4,16 @@ import { type Base, NO_BASE, planInputs } from '#core/plan/inputs/plan-inputs.js
 import type { CommitPlace } from '#core/state/cluster-state.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import type { Inventory } from './events.js';
+import type { Settings } from './fleet.js';
 
 const parsed = new Map<string, Fleet>();
+
+/** k3s-ansible needs a version, for which a channel stands in. */
+const settingLines = (settings: Settings, version: string | undefined): readonly string[] => [
+  "api_endpoint={{ groups['server'][0] }}",
+  ...(version === undefined ? ['k3s_version=stable'] : []),
+  ...Object.entries(settings).map(([role, words]) => `extra_${role}_args=${words.join(' ')}`),
+];
 
 async function parse({
   servers,
@@ -14,6 +22,7 @@ async function parse({
   lost = [],
   version,
   versions = {},
+  settings,
 }: Inventory): Promise<Fleet> {
   const line = (name: string) =>
     [
@@ -36,6 +45,7 @@ async function parse({
     'fleet_role_enabled=true',
     `fleet_role_lost_hosts=${JSON.stringify(lost)}`,
     ...(version === undefined ? [] : ['fleet_role_upgrade=true', `k3s_version=${version}`]),
+    ...(settings === undefined ? [] : settingLines(settings, version)),
   ].join('\n');
   const fleet = parsed.get(text) ?? (await readFleet(commitOf({ 'hosts.ini': text }), NO_INPUTS, null)).fleet;
   parsed.set(text, fleet);

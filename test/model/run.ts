@@ -1,4 +1,5 @@
 import { assessStability } from '#adapters/hosts/probes/crash-loop.js';
+import { parseNodeArgs } from '#adapters/kubernetes/nodes/node-table.js';
 import type { Cluster, Host, Role } from '#core/fleet/fleet.js';
 import { parseJoinUrl } from '#core/fleet/join-urls.js';
 import { assertNever } from '#core/messages/errors.js';
@@ -230,6 +231,9 @@ function afterRestarts(restarts: number): Partial<ServiceObservation> {
   return { restarts, ...assessStability({ state: 'starting', awaitsRestart: true, restarts, ageSeconds: 0 }) };
 }
 
+const configuredFlagsOf = (role: Role, words: readonly string[] = []) =>
+  parseNodeArgs(JSON.stringify([role, ...words])).map((flag) => ({ ...flag, place: 'command' }));
+
 function observeNode(state: State, name: string): ReachedHost {
   const machine = machineOf(state, name);
   // Such an agent has no CA yet, and its container counts as running.
@@ -257,6 +261,7 @@ function observeNode(state: State, name: string): ReachedHost {
       state: isJoining ? 'starting' : common.state,
       name: role === 'server' ? 'k3s.service' : 'k3s-agent.service',
       program: 'k3s',
+      ...(machine.settings && { listFlags: () => configuredFlagsOf(role, machine.settings[role]) }),
       guarded: machine.guarded,
     };
   };
@@ -347,6 +352,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
         hasServerMetadata: node.hasServerMetadata,
         version: k3s?.running ?? null,
         hasBaseline: node.hasBaseline,
+        ...(node.args && { flags: parseNodeArgs(JSON.stringify(node.args)) }),
         beforeRestart: node.beforeRestart,
         address: node.address ?? (state.isOnMesh ? nodeAddressOf(state, name) : undefined),
         ...(showsPassword(state, name, ready) && { acceptsPassword: (password) => password === name }),

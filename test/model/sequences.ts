@@ -7,6 +7,7 @@ import {
   isTiedByPasswordOnly,
   machineAt,
   machineOf,
+  publishArguments,
   quiesce,
   type State,
   withMachine,
@@ -25,6 +26,7 @@ import {
   type releaseEvent,
   type rewind,
   type Sequence,
+  type settingEvents,
   type slip,
   type upgrades,
   type ValueOf,
@@ -34,9 +36,10 @@ import {
 } from './generator.js';
 import { type Roles, withLost, withRoles } from './history.js';
 import { withVersions } from './maintenance.js';
-import { hasData, serverDefect } from './oracles.js';
+import { hasData, serverDefect, Violation } from './oracles.js';
 import { killedAt } from './recover.js';
 import { fleetOf, nameOf } from './run.js';
+import { listOutdatedNodes } from './settings.js';
 import { killedInRollback } from './support.js';
 import { type Command, type RunOptions, World } from './world.js';
 import * as wrong from './wrong-hosts.js';
@@ -334,6 +337,45 @@ async function playUpgrades(world: World, { events: list }: ValueOf<typeof upgra
   }
 }
 
+/** Every node starts with the one label that the inventory then declares. */
+async function declareSettings(world: World): Promise<void> {
+  const words = ['--node-label', 'pool=0'];
+  const settings = { server: words, agent: words };
+  for (const name of Object.keys(world.state.machines)) {
+    const role = world.inventory.servers.includes(name) ? 'server' : 'agent';
+    world.state = publishArguments(withMachine(world.state, name, { settings }), name, role);
+  }
+  await world.commit({ ...world.inventory, settings });
+  await world.run({ kind: 'apply' }, { isPush: true });
+}
+
+/** Ends as the advice says: with a repair, and then a restart of the outdated nodes. */
+async function playSettings(world: World, list: ValueOf<typeof settingEvents>, repair: Repair): Promise<void> {
+  const restart = { kind: 'maintenance', mode: 'restart', ignorePreflight: ['api-outage'] } as const;
+  await declareSettings(world);
+  for (const event of list) {
+    if ('labelOf' in event) {
+      // Each odd value has a second label, which the next edit may remove again.
+      const labels = [`pool=${event.value >> 1}`, ...(event.value % 2 === 1 ? ['disk=ssd'] : [])];
+      const words = labels.flatMap((label) => ['--node-label', label]);
+      await world.commit({ ...world.inventory, settings: { ...world.inventory.settings, [event.labelOf]: words } });
+    } else if ('playbook' in event) {
+      const command = { ...restart, ...(event.playbook !== 'every node' && { onlyOutdated: true }) };
+      const playbook = event.playbook === 'writes nothing' ? event.playbook : 'writes';
+      // A fault in the middle of a run would end in a repair by the playbook, which is another subject.
+      await world.run(command, { ...(event.run.trouble !== 'fault' && troubleOf(world, event.run)), playbook });
+    } else await playEvent(world, event);
+    if ('labelOf' in event || 'edit' in event) await world.run({ kind: 'apply' }, { isPush: true });
+    world.state = quiesce(world.state);
+    await world.drift();
+  }
+  await repair();
+  const { succeeded, plan } = await world.run({ ...restart, onlyOutdated: true }, { playbook: 'writes' });
+  if (!succeeded || listOutdatedNodes(world.state, world.inventory).length > 0)
+    throw new Violation('dead end', `settings-outdated, ${plan.refusals[0]?.message}`);
+  await world.drift();
+}
+
 async function failMigration(world: World, { fault, run }: NonNullable<Sequence['migration']>): Promise<void> {
   const { state, history } = world;
   const inventory = history.inventory(history.tip);
@@ -398,4 +440,7 @@ export async function breakAgain(world: World, options: Sequence, repair: Repair
     await killAgent(world, options.agentDeath);
     await repair();
   }
+  // Host variables would be needed to tie other addresses and names to k3s-ansible's `api_endpoint`.
+  const isPlain = options.systemd && !options.virtual && !options.aliases && !options.mesh;
+  if (options.settings && isPlain) await playSettings(world, options.settings, repair);
 }

@@ -1,5 +1,6 @@
 import type { Fleet } from '#core/fleet/fleet.js';
 import type { FleetRoleCommand } from '#core/operations/remedy.js';
+import { failed, OK } from '#core/operations/step-result.js';
 import { type Base, NO_BASE, type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
 import { makePlan } from '#core/plan/make-plan.js';
 import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
@@ -22,7 +23,7 @@ import type { Fleets } from '#engine/revisions/read-fleets.js';
 import { planOf, reportOf } from '../core/report/builders.js';
 import { runBothPasses } from './apply-and-upgrade.js';
 import { advance, type Hooks, Simulation, stepOf } from './clients.js';
-import type { Inventory } from './events.js';
+import { type Inventory, playbook } from './events.js';
 import {
   hostnameOf,
   isActive,
@@ -59,6 +60,7 @@ import {
 } from './oracles.js';
 import { checkRestartsNamed, checkWording, wordsOf } from './report-oracles.js';
 import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
+import { checkOnlyOutdatedDrained, checkOutdatedNamed, checkSettingsClaim, listOutdatedNodes } from './settings.js';
 import { findSnapshot, type Snapshot, type Snapshots, snapshotOf } from './snapshots.js';
 import {
   Backups,
@@ -77,6 +79,8 @@ const UPGRADE: Command = { kind: 'maintenance', mode: 'upgrade' };
 export interface RunOptions extends Hooks {
   /** A push knows the previous commit even if the last-applied record cannot be read. */
   readonly isPush?: boolean;
+  /** The command of a restart. */
+  readonly playbook?: 'writes' | 'writes nothing';
 }
 
 export interface Outcome extends ApplyResult {
@@ -179,12 +183,15 @@ export class World {
   }
 
   async commit(inventory: Inventory, base?: string): Promise<boolean> {
-    const { version, versions } = { ...this.history.inventory(this.history.tip), ...inventory };
-    const isMerged = await this.history.merge({ ...inventory, ...(version && { version, versions }) }, base);
+    const { version, versions, settings } = { ...this.history.inventory(this.history.tip), ...inventory };
+    const isMerged = await this.history.merge(
+      { ...inventory, ...(version && { version, versions }), ...(settings && { settings }) },
+      base,
+    );
     const releases = version ? ` ${version} ${JSON.stringify(versions ?? {})}` : '';
     if (isMerged)
       this.story.push(
-        `commit servers ${inventory.servers} agents ${inventory.agents}${inventory.lost?.length ? ` lost ${inventory.lost}` : ''}${releases}`,
+        `commit servers ${inventory.servers} agents ${inventory.agents}${inventory.lost?.length ? ` lost ${inventory.lost}` : ''}${releases}${settings ? ` ${JSON.stringify(settings)}` : ''}`,
       );
     return isMerged;
   }
@@ -201,6 +208,7 @@ export class World {
     const errors = status.problems.filter(({ severity }) => severity === 'error');
     this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);
     this.#checkBackups(status.problems.map(({ message }) => message));
+    if (status.healthy) this.judge(checkOutdatedNamed, status.problems, this.state, this.inventory);
     if (status.healthy) this.#requireNone('status', this.#unreported({ notes: status.problems }, this.inventory));
     return status;
   }
@@ -214,6 +222,7 @@ export class World {
     this.#readAdvice(reportOf(planOf({ mode: 'drift', observed: true, clusters: [plan] })));
     // A clone that lacks the applied commit compares the hosts with its own, and says so.
     const compared = this.history.inventory(this.isStale && plan.base === null ? undefined : applied);
+    if (exitCode === 0) this.judge(checkOutdatedNamed, plan.notes, this.state, this.inventory);
     if (exitCode === 0) this.#requireNone('drift', this.#unreported(plan, compared));
     return plan;
   }
@@ -221,6 +230,7 @@ export class World {
   #readAdvice(report: RunReport): void {
     const text = wordsOf(report);
     this.judge(checkWording, text);
+    this.judge(checkSettingsClaim, text, this.state, this.inventory);
     this.#advice = { text, state: this.state, head: this.history.head };
   }
 
@@ -230,13 +240,21 @@ export class World {
 
   async #run(command: Command, options: RunOptions): Promise<Outcome> {
     const { slow } = this;
-    const request = requestOf(command);
+    const wasInMaintenance = this.isInMaintenance;
+    const request = requestOf(command, options);
     const { mode } = request;
     const base = options.isPush ? await this.history.at(this.history.parent) : NO_BASE;
     const run = await this.#begin(request, base, { onWait: advance, ...options });
     const { simulation } = run;
     const { signal, trace, log } = simulation;
-    const clients = mode === 'recover' ? skipLeaderless(run.clients) : run.clients;
+    const runCommand: Clients['runCommand'] = async ({ host }) => {
+      const fault = options.inject?.({ action: 'run-command', host: host.name }, trace.length);
+      if (options.playbook === 'writes' && fault !== 'fail')
+        simulation.state = playbook(simulation.state, this.inventory, [host.name]);
+      log.push(`run-command ${host.name}`);
+      return fault ? failed('injected failure') : OK;
+    };
+    const clients = mode === 'recover' ? skipLeaderless(run.clients) : { ...run.clients, runCommand };
     let recovery = recoveryOptions(`run ${this.story.length}`, {
       snapshot: (command.kind === 'recover' && command.snapshot) || null,
       allowRollback: command.allowRollback === true,
@@ -308,10 +326,17 @@ export class World {
     if (mode === 'apply' && hasData(start)) judge(checkReplaceable, trace, start, this.inventory, plan);
     judge(checkReports, mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
     const shown = { mode, observed: true };
-    const failed = failures.map((each) => ({ step: null, host: stepOf(each)?.host, cause: each.reason, fix: null }));
-    const ending = { failures: failed, cancelled: signal.aborted };
+    const causes = failures.map((each) => ({ step: null, host: stepOf(each)?.host, cause: each.reason, fix: null }));
+    const ending = { failures: causes, cancelled: signal.aborted };
     const text = wordsOf(reportOf(planOf({ ...shown, clusters: [plan] }), ending));
     judge(checkWording, text);
+    judge(checkSettingsClaim, text, this.state, this.inventory);
+    if (command.onlyOutdated && !wasInMaintenance) judge(checkOnlyOutdatedDrained, trace, this.inventory);
+    if (exitCode === 0 && options.playbook)
+      this.#requireNone(
+        mode,
+        listOutdatedNodes(this.state, this.inventory).map((name) => `${name} lacks its settings`),
+      );
     if (dryRun !== null)
       judge(checkWording, wordsOf(reportOf(planOf({ ...shown, clusters: [dryRun] }), { dryRun: true })));
     const followsAdvice = this.#advice?.state === start && this.#advice.head === this.history.head;
@@ -443,13 +468,14 @@ export class World {
   }
 }
 
-function requestOf(command: Command): Partial<Intent> & Pick<Intent, 'mode'> {
+function requestOf(command: Command, { playbook }: RunOptions): Partial<Intent> & Pick<Intent, 'mode'> {
   if (command.kind !== 'maintenance') {
     const { kind: mode, ...switches } = command;
     return { mode, ...switches };
   }
-  const { mode, host = null, abandon = false, ignorePreflight = [] } = command;
-  return { mode, host, ignorePreflight, maintenance: maintenanceRequest(mode, 'k3s_cluster', { host, abandon }) };
+  const { mode, host = null, abandon = false, onlyOutdated = false, ignorePreflight = [] } = command;
+  const settings = { host, abandon, onlyOutdated, ...(playbook && { command: 'a playbook', allowUnchanged: true }) };
+  return { mode, host, ignorePreflight, maintenance: maintenanceRequest(mode, 'k3s_cluster', settings) };
 }
 
 type Noting = { readonly notes: readonly { readonly message: string }[] };

@@ -138,7 +138,7 @@ function parseMaintenance(text: string): MaintenanceRecord | null {
   try {
     const stored: MaintenanceRecord = JSON.parse(text);
     const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } = stored;
-    const { allowsUnchanged, unchanged } = stored;
+    const { allowsUnchanged, onlyOutdated, commit, unchanged } = stored;
     const isValid =
       MAINTENANCE_MODES.includes(mode) &&
       typeof usesCommand === 'boolean' &&
@@ -148,6 +148,8 @@ function parseMaintenance(text: string): MaintenanceRecord | null {
     if (!isValid) return null;
     let parsed: MaintenanceRecord = { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active };
     if (allowsUnchanged === true) parsed = { ...parsed, allowsUnchanged };
+    if (onlyOutdated === true) parsed = { ...parsed, onlyOutdated };
+    if (isText(commit)) parsed = { ...parsed, commit };
     if (unchanged) parsed = { ...parsed, unchanged };
     return parsed;
   } catch {

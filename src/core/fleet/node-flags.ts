@@ -1,3 +1,5 @@
+import { formatList } from '#core/text/lists.js';
+
 /**
  * Node flags, which a host never copies from its peer: the flags of `k3s agent` (pkg/cli/cmds/agent.go)
  * except those for joining. `resolv-conf` is omitted because provisioning tools set it per role.
@@ -61,6 +63,11 @@ export interface Flag {
   readonly value: string;
 }
 
+/** A flag in a host's files: on the unit's command line, in k3s's main configuration file, or in a drop-in of that. */
+export interface ConfiguredFlag extends Flag {
+  readonly place: 'command' | 'config' | 'drop-in';
+}
+
 /** Stands for the name of a flag if an unresolved template could produce any flag. */
 export const ANY_FLAG = '';
 
@@ -89,6 +96,11 @@ export interface FlagChange {
 
 export function hasFlag(flags: readonly Flag[], { flag, value }: Flag): boolean {
   return flags.some((each) => each.flag === flag && each.value === value);
+}
+
+/** Such as `--disable and --node-label`. */
+export function formatFlags(names: readonly string[]): string {
+  return formatList([...new Set(names)].map((name) => `--${name}`));
 }
 
 /** Commas separate labels and taints, but are part of a value such as `eviction-hard=a<1,b<2`. */

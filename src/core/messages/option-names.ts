@@ -39,6 +39,7 @@ export const SWITCH_NAMES = [
   'force-unreachable',
   'measure',
   'observe',
+  'only-outdated',
   'require-reviewed-plan',
   'rollout',
 ] as const;

@@ -51,6 +51,7 @@ const FIELDS: ReadonlyMap<string, string> = new Map([
   ['confirm', 'confirm'],
   ['rollout', 'rollout'],
   ['force-unreachable', 'force'],
+  ['only-outdated', 'only-outdated'],
   ['abandon', 'abandon'],
 ]);
 

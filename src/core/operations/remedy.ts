@@ -74,6 +74,7 @@ const SWITCHES = {
   rolloutAgents: 'all',
   forceUnreachable: '--force-unreachable',
   allowRollback: '--allow-rollback',
+  onlyOutdated: '--only-outdated',
   abandon: '--abandon',
   lost: '--lost',
 } as const;

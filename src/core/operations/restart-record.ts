@@ -17,6 +17,10 @@ export interface MaintenanceRecord {
   readonly usesCommand: boolean;
   /** Set once a run of this restart has had `allow-unchanged`, with which the command need not restart k3s. */
   readonly allowsUnchanged?: true;
+  /** Set if the restart covers only the nodes that do not run a declared k3s setting. */
+  readonly onlyOutdated?: true | undefined;
+  /** For a restart with a command: the commit in which that command has run for the finished hosts. */
+  readonly commit?: string | undefined;
   /** `HOST:PATH` of the etcd snapshot or the SQLite backup from before the first server, as in `WayBack`. */
   readonly snapshot: string | null;
   /** The hosts that are not finished, in the order of their restarts, including the active one. */

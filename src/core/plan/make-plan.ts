@@ -1,6 +1,7 @@
 import { causeAtHost } from '#core/fleet/diff/causes.js';
 import type { Change } from '#core/fleet/diff/change.js';
 import { withoutRolloutAdvice } from '#core/fleet/diff/playbook-effects.js';
+import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Note, Refusal } from '#core/operations/refusal.js';
 import { isSameRemedy } from '#core/operations/remedy.js';
 import type { Step } from '#core/operations/step.js';
@@ -29,7 +30,7 @@ import { computeImpact } from './outline/impact.js';
 import { observedChanges } from './outline/observed-changes.js';
 import { computePurpose } from './outline/purpose.js';
 import { withRunningVersions } from './outline/running-versions.js';
-import { type ClusterPlan, emptyPlan, unguardedServers } from './plan.js';
+import { type ClusterPlan, emptyPlan, findUnconfirmedHosts, unguardedServers } from './plan.js';
 import type { PlannedStep } from './planned-step.js';
 import { findFaultOfHost } from './restart/maintenance/go-back-advice.js';
 import { maintenanceNotes } from './restart/maintenance/unfinished.js';
@@ -51,7 +52,10 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const { facts } = scope;
 
   const notes = [...input.notes, ...collectNotes(state, facts, steps, new Facts(end))];
-  const warnings = cluster.warnings.filter((each) => (isOffline ? !each.isLiveOnly : !each.isOfflineOnly));
+  const warnings = cluster.warnings
+    .filter((each) => (isOffline ? !each.isLiveOnly : !each.isOfflineOnly))
+    // The warning advises a restart, which is of no use to an operator who is running one.
+    .filter(({ code }) => code !== 'setting-change' || COMMANDS[intent.mode].run === 'apply');
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
   const rejoinHost = isOffline ? undefined : facts.host(rejoinTarget(intent) ?? '');
   const { forgottenHosts = [] } = input;
@@ -72,6 +76,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...(rejoinHost?.isHealthyVoter && { healthyRejoinTarget: rejoinHost.name }),
     ...(adoptionAwaits.length > 0 && { adoptionAwaits }),
     ...(forgets && { forgottenHosts }),
+    ...(!isOffline && steps.length === 0 && { unconfirmed: findUnconfirmedHosts(facts) }),
     base,
     ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),
     refusals,

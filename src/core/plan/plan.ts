@@ -10,6 +10,9 @@ import { quorumOf } from '#core/state/etcd/members.js';
 import { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { valueOr } from '#core/state/observed/known.js';
+import { hasOutdatedSettings, listComparedFlags } from '#core/state/restart/outdated-settings.js';
+import { runsVersion } from '#core/state/upgrade/progress.js';
+import { namesOf } from '#core/text/lists.js';
 import type { Goal } from './outline/goals.js';
 import { type Impact, NO_IMPACT } from './outline/impact.js';
 import type { PlannedStep, Voters } from './planned-step.js';
@@ -41,6 +44,8 @@ export interface ClusterPlan {
   readonly healthyRejoinTarget?: string;
   /** Set if the run, once it succeeds, forgets removed hosts that are unreachable. That needs no step. */
   readonly forgottenHosts?: readonly string[];
+  /** Set if the hosts were observed and need no step. */
+  readonly unconfirmed?: UnconfirmedHosts;
   /** What the steps are for, such as a promotion or a rollout. */
   readonly purpose: readonly Goal[];
   /** What the steps disrupt. */
@@ -66,6 +71,13 @@ export interface ClusterPlan {
   readonly failedUpgrade?: FailedUpgrade | undefined;
   /** Set if this is the offline plan of a merge that starts an apply. */
   readonly basis?: MergeBasis | undefined;
+}
+
+/** The hosts that were not seen to run what the inventory declares. */
+interface UnconfirmedHosts {
+  readonly release: readonly string[];
+  /** Those with outdated k3s settings. Absent if no host's settings could be compared. */
+  readonly settings?: readonly string[];
 }
 
 export interface MergeBasis {
@@ -149,6 +161,12 @@ export function hasBegunSteps({ steps }: ClusterPlan): boolean {
 /** The number of further server failures that etcd tolerates after a step; negative if quorum is lost. */
 export function toleranceOf({ after, healthy }: Voters): number {
   return healthy - quorumOf(after.length);
+}
+
+export function findUnconfirmedHosts({ hosts }: Facts): UnconfirmedHosts {
+  const release = namesOf(hosts.filter((host) => !host.entry.leaving && !runsVersion(host)));
+  if (!hosts.some((host) => listComparedFlags(host).length > 0)) return { release };
+  return { release, settings: namesOf(hosts.filter(hasOutdatedSettings)) };
 }
 
 /** The servers whose guards a rollout has yet to activate. Adoption is complete only when there are none. */

@@ -34,6 +34,8 @@ export interface Settings {
   readonly command: string | null;
   /** Accepts a node on which `command` succeeds without restarting k3s. */
   readonly allowUnchanged: boolean;
+  /** Restarts only the nodes that do not run a declared k3s setting. */
+  readonly onlyOutdated: boolean;
   /** Replaces the base URL of k3s's release downloads. It has no trailing slash. */
   readonly k3sMirror: string | null;
   /** `owner/name`, a git URL or a path. Null selects the workflow's repository. */
@@ -118,6 +120,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     abandon: boolean('abandon', false),
     command: text('command'),
     allowUnchanged: boolean('allow-unchanged', false),
+    onlyOutdated: boolean('only-outdated', false),
     k3sMirror: parseMirrorUrl(line('k3s-mirror')),
     repository: line('repository'),
     ref: line('ref'),
@@ -198,6 +201,8 @@ function checkCommandInputs(settings: Settings): void {
     );
   }
   const isRestart = command?.inputs.includes('command') === true && !command.upgrades;
+  if (settings.onlyOutdated && !isRestart)
+    throw new UserError(`Only restart accepts the ${optionNamed('only-outdated')}. Leave it out.`);
   const mayLeaveUnchanged = isRestart && (settings.command !== null || settings.abandon);
   if (settings.allowUnchanged && !mayLeaveUnchanged) {
     throw new UserError(

@@ -162,6 +162,8 @@ export interface MaintenanceRequest {
   readonly usesCommand: boolean;
   /** The command need not restart k3s. */
   readonly allowsUnchanged: boolean;
+  /** Only the nodes that do not run a declared k3s setting are selected, and they must run it afterwards. */
+  readonly onlyOutdated?: boolean | undefined;
   /** Give up the unfinished restart or upgrade instead of continuing it. */
   readonly abandons: boolean;
   /** The upgrade ends an apply, because of `fleet_role_upgrade`. Its commit may have nothing to do with the version. */

@@ -2,6 +2,7 @@
 // order is that of the report.
 
 import { findOwnPod } from '#core/diagnosis/cluster/own-pod.js';
+import { findOutdatedSettings } from '#core/diagnosis/cluster/settings.js';
 import { findAgentsAhead, findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
 import { finding, findingToAdvice } from '#core/diagnosis/finding.js';
 import { diagnoseCluster } from '#core/diagnosis/views/status.js';
@@ -45,6 +46,7 @@ export function findClusterProblems(
     ...checkAdoption(facts, readings),
     ...checkUnfinishedMaintenance(facts, evidence),
     ...checkVersions(facts, evidence),
+    ...checkSettings(facts),
   ];
 }
 
@@ -128,4 +130,10 @@ function checkVersions(facts: Facts, { versions }: StatusEvidence): readonly Fau
     ...findAgentsAhead(facts).map((found) => errorFromAdvice('version-skew', found.hosts, findingToAdvice(found))),
     ...differences.map((found) => warning('version-differs', found.hosts, findingToAdvice(found).text)),
   ];
+}
+
+function checkSettings(facts: Facts): readonly Fault[] {
+  return findOutdatedSettings(facts).map((found) =>
+    asWarning(errorFromAdvice('settings-outdated', found.hosts, findingToAdvice(found))),
+  );
 }

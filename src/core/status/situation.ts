@@ -49,6 +49,7 @@ const INVENTORY_DIFFERENCES: readonly Fault['code'][] = [
   'ghost-member',
   'unlisted-node',
   'version-differs',
+  'settings-outdated',
   'restart-pending',
 ];
 

@@ -9,6 +9,7 @@
 // With `abandon`, it ends an unfinished restart instead. `planMaintenance` decides the steps.
 
 import { optionNamed } from '#core/messages/option-names.js';
+import { renewsRecord } from '#core/plan/restart/maintenance/match-record.js';
 import type { RunReport } from '#core/report/run-report.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { type Assessment, factsOf } from '#engine/reconcile/assess/assess.js';
@@ -38,10 +39,15 @@ export async function restart(request: CommandContext): Promise<RunReport> {
 /**
  * A finished restart leaves no trace in its cluster. But clusters are restarted in order, and the record of an
  * unfinished restart lists every cluster of its run. So a cluster is finished if the record of a later cluster lists
- * it.
+ * it, unless the nodes of that restart have to be selected again.
  */
 function omitFinishedClusters(assessments: readonly Assessment[]): readonly Assessment[] {
   const records = assessments.map((assessment) => currentMaintenance(factsOf(assessment)));
+  const isRenewed = assessments.some((assessment, index) => {
+    const [request, record] = [assessment.intent.maintenance, records[index]];
+    return request && record && renewsRecord(factsOf(assessment), request, record);
+  });
+  if (isRenewed) return assessments;
   return assessments.filter(({ input }, index) => {
     if (records[index]) return true;
     const laterRecords = records.slice(index + 1);

@@ -42,7 +42,15 @@ test.each([...MODES, 'init', 'move'])('advice names the mode %s exactly if the r
 });
 
 // The form sets `observe` and `check-name` too, but has no field for them.
-const HAS_FIELD = ['dry-run', 'ignore-preflight', 'confirm', 'rollout', 'force-unreachable', 'abandon'];
+const HAS_FIELD = [
+  'only-outdated',
+  'dry-run',
+  'ignore-preflight',
+  'confirm',
+  'rollout',
+  'force-unreachable',
+  'abandon',
+];
 const FOR_ONE_RUN = ['allow-rollback', 'measure'];
 
 test('the inputs with a field are all that the real form has', () => {

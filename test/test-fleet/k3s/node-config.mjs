@@ -2,17 +2,21 @@
 
 import * as api from './kubernetes.mjs';
 import { retry } from './loops.mjs';
-import { CRITICAL_FLAGS, command, NODE, option, optionList } from './settings.mjs';
+import { MERGED_ARGUMENTS, NODE, optionList } from './settings.mjs';
 
-/** k3s publishes all its arguments. */
-const PUBLISHED = ['node-label', 'node-taint', 'kubelet-arg', 'node-ip', 'vpn-auth-file', ...CRITICAL_FLAGS];
+/** The word after one of these is masked (isSecret in pkg/nodeconfig). */
+const SECRET = /^(?:-t|--(?:token|agent-token|datastore-endpoint|etcd-s3-(?:access|secret)-key|vpn-auth))$/;
+
+/** Any word that starts with two hyphens is split at its first "=", even if it is another flag's value. */
+function listPublishedWords() {
+  const words = MERGED_ARGUMENTS.flatMap((word) => /^(--[^=]*)=(.*)$/s.exec(word)?.slice(1) ?? word);
+  return words.map((word, index) => (SECRET.test(words[index - 1]) ? '********' : word));
+}
 
 /** Labels are added and overwritten, but never removed. */
 export function publishNodeConfig() {
-  const words = PUBLISHED.flatMap((flag) => optionList(flag).flatMap((value) => [`--${flag}`, value]));
-  if (option('vpn-auth') !== '') words.push('--vpn-auth', '********');
   const labels = Object.fromEntries(optionList('node-label').map((each) => each.split('=')));
-  const metadata = { labels, annotations: { 'k3s.io/node-args': JSON.stringify([command, ...words]) } };
+  const metadata = { labels, annotations: { 'k3s.io/node-args': JSON.stringify(listPublishedWords()) } };
   return retry('the Node', async () => {
     if ((await api.patch(`${api.NODES}/${NODE}`, { metadata })) === null) throw new Error('it is not registered');
   });

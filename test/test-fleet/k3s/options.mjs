@@ -74,6 +74,15 @@ export function readOptions(command, args) {
   return values;
 }
 
+/** The arguments once k3s has put the keys of its configuration files in front of them (pkg/configfilearg). */
+export function mergeArguments(command, args) {
+  const flags = new Set([...NODE_FLAGS, ...SERVER_FLAGS]);
+  const configured = [...readFiles(readArguments(args, flags, SHORT).given)].flatMap(([key, values]) =>
+    values.map((value) => `${key.length === 1 ? '-' : '--'}${key}=${value}`),
+  );
+  return [command, ...configured, ...args];
+}
+
 const SNAPSHOT_FLAGS = words(`
   debug! config log alsologtostderr! node-name data-dir etcd-token etcd-server name dir etcd-snapshot-dir
   snapshot-compress! etcd-snapshot-compress! snapshot-retention etcd-snapshot-retention s3! etcd-s3!`);

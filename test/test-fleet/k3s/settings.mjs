@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
-import { readOptions } from './options.mjs';
+import { mergeArguments, readOptions } from './options.mjs';
 
 export const [program, command, ...args] = process.argv.slice(2);
 
@@ -14,6 +14,8 @@ try {
 } catch (error) {
   fatal(error.message);
 }
+
+export const MERGED_ARGUMENTS = isNode ? mergeArguments(command, args) : [];
 
 /** The effective value of an option, or '' if it is not set. */
 export const option = (name) => options.get(name)?.at(-1) ?? '';
@@ -72,13 +74,6 @@ const CRITICAL = {
   'flannel-backend': 'vxlan',
   'secrets-encryption-provider': 'aescbc',
 };
-
-/** The flags behind `criticalOptions`, except the secret one. */
-export const CRITICAL_FLAGS = [
-  ...CRITICAL_SWITCHES,
-  ...Object.keys(CRITICAL).filter((name) => name !== 'agent-token'),
-  ...['cluster-cidr', 'service-cidr', 'cluster-dns', 'disable'],
-];
 
 /** The options that a joining server must share with the cluster (CriticalControlArgs in pkg/daemons/config). */
 export function criticalOptions() {

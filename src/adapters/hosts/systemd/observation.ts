@@ -20,7 +20,14 @@ import { assessStability } from '../probes/crash-loop.js';
 import { type NodeFacts, parseNodeFacts } from '../probes/node-facts.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { maskTrailingText } from '../remote/redact-secrets.js';
-import { hasConfigFile, isFlagOn, readCriticalFlags, valueOfFlag, valuesOfFlag } from './config/service-settings.js';
+import {
+  hasConfigFile,
+  isFlagOn,
+  listConfiguredFlags,
+  readCriticalFlags,
+  valueOfFlag,
+  valuesOfFlag,
+} from './config/service-settings.js';
 import { findProgram } from './config/settings-files.js';
 import {
   APPLIED_ROLE_FILE,
@@ -212,6 +219,7 @@ export function observeService(machine: Machine, role: Role): ServiceObservation
       unit.runs === 'server'
         ? parseRegradeLevel(machine.files.get(`${machine.dataDir}/${REGRADE_LEVEL}`)?.text)
         : undefined,
+    listFlags: () => listConfiguredFlags(unit),
     criticalFlags: readCriticalFlags(unit),
     splitFlag: SPLIT_FLAGS.find((flag) => isFlagOn(unit, flag)),
   };

@@ -1,10 +1,10 @@
 // The fields that an observation reads from each Node, and their parser. Each field is a JSONPath for kubectl.
 
 import { type CriticalFlags, parseCriticalFlags } from '#core/fleet/critical-flags.js';
-import { type Flag, itemsIn, NODE_FLAGS } from '#core/fleet/node-flags.js';
+import { type Flag, itemsIn, SHORT_FLAGS } from '#core/fleet/node-flags.js';
 import { type NodeObservation, PRESSURES } from '#core/state/observed/cluster.js';
 import { ETCD_LABEL, SERVER_LABELS } from '#core/state/pods/node-changes.js';
-import { formatTaint, hasRoleKey, splitTaints } from '#core/state/role-change/taints.js';
+import { formatTaint, splitTaints } from '#core/state/role-change/taints.js';
 import type { Row } from '../kubectl/table.js';
 import { BASELINE, BEFORE_RESTART, CORDON, parseBeforeRestart, parseTakenOut, TAKEN_OUT } from './annotations.js';
 import { passwordSecretOf, passwordVerifier } from './node-password.js';
@@ -84,20 +84,19 @@ function findVpnSettings(settings: string): NodeObservation['vpn'] {
   return usesVpn ? { hasNodeIp: /"(?:--node-ip|-i)"/.test(settings) } : undefined;
 }
 
-const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
-
 /**
- * Reads from the annotation `k3s.io/node-args` the node flags that all nodes of a role could share. k3s lists a flag
- * and its value as separate words, as in `["agent", "--node-label", "disk=ssd"]`. Undefined if the text is malformed.
+ * Reads the annotation `k3s.io/node-args`. k3s lists a flag and its value as separate words, as in
+ * `["agent", "--node-label", "disk=ssd"]`, but leaves `-v=2` whole. Undefined if the text is malformed.
  */
 export function parseNodeArgs(text: string | null): readonly Flag[] | undefined {
   const words = parseWords(text);
   return words?.flatMap((word, index) => {
-    const flag = word.slice(2);
-    if (!word.startsWith('--') || !NODE_FLAGS.has(flag) || MACHINE_SPECIFIC_FLAG.test(flag)) return [];
-    return itemsIn(flag, readValue(flag, words[index + 1], words[index + 2]))
-      .filter((value) => !hasRoleKey(value))
-      .map((value) => ({ flag, value }));
+    // The PyratLabs role can put `--debug` in front of the word `server` or `agent`.
+    const [, name, attached] = /^--?([a-z][\w-]*)(?:=(.*))?$/s.exec(index === 0 ? '' : word) ?? [];
+    if (name === undefined || /^--[\w-]+-arg$/.test(words[index - 1] ?? '')) return [];
+    const flag = SHORT_FLAGS[name] ?? name;
+    const values = itemsIn(flag, attached ?? readValue(flag, words[index + 1], words[index + 2]));
+    return values.flatMap((value) => (value === '' ? [] : { flag, value }));
   });
 }
 
@@ -117,7 +116,7 @@ function parseWords(text: string | null): readonly string[] | undefined {
 
 /** The value of a flag, given the two words after it. */
 function readValue(flag: string, next = '-', afterNext?: string): string {
-  if (!next.startsWith('-')) return next;
+  if (!/^-(?!\d)/.test(next)) return next;
   // Another flag follows, or nothing does, so this one is boolean.
   if (!flag.endsWith('-arg')) return 'true';
   // The value in `--kubelet-arg --max-pods=250` looks like a flag itself, so k3s may have split it at the "=" too.

@@ -9,6 +9,7 @@ import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { formatList, listOf, namesOf } from '#core/text/lists.js';
 import { firstSentence } from '#core/text/sentences.js';
 import { listHostsWithoutLogin } from '../cluster/no-login.js';
+import { findOutdatedSettings } from '../cluster/settings.js';
 import { findAgentsAhead, findVersionDifferences } from '../cluster/versions.js';
 import { describeTakenOut } from '../drain.js';
 import { finding, findingToNotice } from '../finding.js';
@@ -138,6 +139,7 @@ function describePendingWork(facts: Facts, notes: readonly Note[]): readonly str
 /** Work that the operator may have postponed on purpose. */
 const PENDING: Readonly<Partial<Record<NoteCode, string>>> = {
   'version-differs': 'k3s is not at the declared version',
+  'settings-outdated': 'A declared k3s setting is not in effect',
   'restart-pending': 'A rollout is pending',
   'guards-not-in-force': 'A rollout is pending',
   'hosts-headscale': 'A restart by hand is pending',
@@ -184,15 +186,16 @@ export function buildDriftNotes(latest: Facts, commit: string, changed: readonly
     const invalid = finding(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
     return [findingToNotice('not-applied', { ...invalid, hosts: [] })];
   }
-  const versionNotes = [
+  const differences = [
     ...findAgentsAhead(latest).map((each): Note => findingToNotice('version-skew', each)),
     ...findVersionDifferences(latest).map((each): Note => findingToNotice('version-differs', each)),
+    ...findOutdatedSettings(latest).map((each): Note => findingToNotice('settings-outdated', each)),
   ];
-  if (changed.length === 0) return versionNotes;
+  if (changed.length === 0) return differences;
   const unapplied = finding(
     `${inventory} changes ${changed.toSorted().join(', ')}.`,
     'Apply the change before you run your playbook. If no apply is about to start, run:',
     APPLY,
   );
-  return [findingToNotice('not-applied', { ...unapplied, hosts: changed }), ...versionNotes];
+  return [findingToNotice('not-applied', { ...unapplied, hosts: changed }), ...differences];
 }

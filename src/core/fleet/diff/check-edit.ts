@@ -16,6 +16,7 @@ import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-reje
 import { possibleRenames, takenAddresses } from './possible-renames.js';
 import { rejectedServerCount } from './pyratlabs-rejections.js';
 import { removalProblems, stillListed } from './removals.js';
+import { settingEdits } from './setting-edits.js';
 import { movesOnOldVersion, versionEdits } from './version-edits.js';
 
 /** Adds the findings that need both commits' inventories. `changed` lists the files that differ. */
@@ -48,6 +49,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
       ...movesOnOldVersion(edit),
       ...lateLanAddresses(edit),
       ...versions.warnings,
+      ...settingEdits(edit),
       ...sshAddresses(edit),
       ...lostFirstServerFlags(edit),
       ...formerServerReferences(edit),

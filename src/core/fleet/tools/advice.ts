@@ -1,11 +1,13 @@
 import { manualLink } from '#core/messages/manual.js';
-import { byFrontEnd, optionNamed } from '#core/messages/option-names.js';
+import { bareOption, byFrontEnd, commandFor, flagOf, optionNamed } from '#core/messages/option-names.js';
 import { quoteWords } from '#core/text/quoting.js';
+import { capitalize } from '#core/text/sentences.js';
 import type { Cluster, Host } from '../fleet.js';
 import { OLDEST_SUPPORTED } from '../k3s-version.js';
+import { formatFlags } from '../node-flags.js';
 import { losesOverride } from './collection-override.js';
 import { adviseSettingToken, inlineTokenFault } from './token.js';
-import { type Detour, GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
+import { type Detour, GUIDE, limited, ONE_AT_A_TIME, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
 
 // The sentences that tell the user to run a provisioning tool, or not to.
 
@@ -58,6 +60,39 @@ export function adviseAgainstPlaybook(host: Host | undefined): string {
  */
 export function canRunOneAtATime({ hosts }: Cluster): boolean {
   return toolOf(hosts[0]).limitedPlaybook !== null && !hosts.some(losesOverride);
+}
+
+interface SettingChange {
+  /** Whether each node that lacks it counts as outdated. A removed flag or a new secret does not show on the Node. */
+  readonly isDetectable: boolean;
+  /** The changed flags that all servers must share. */
+  readonly critical: readonly string[];
+  readonly awaitsApply?: boolean;
+}
+
+/** How to bring a k3s setting to the nodes. */
+export function adviseOnSettings(cluster: Cluster, { isDetectable, critical, awaitsApply }: SettingChange): string {
+  const shared = manualLink('docs/guide/run-your-playbook.md#flags-that-servers-share');
+  const caution =
+    critical.length > 0 ? `All servers must agree on ${formatFlags(critical)}, so first read ${shared}. ` : '';
+  const run = isDetectable
+    ? `${commandFor('restart', flagOf('only-outdated'))} with your playbook as its ${bareOption('command')}`
+    : 'your playbook on one drained node at a time';
+  const step =
+    cluster.isEnabled && canRunOneAtATime(cluster)
+      ? `run ${run}: see ${manualLink(ONE_AT_A_TIME)}`
+      : `follow ${manualLink(toolOf(cluster.hosts[0]).settingSteps)}`;
+  return `${caution}${awaitsApply ? `After the apply, ${step}` : capitalize(step)}.`;
+}
+
+/** What to do if a restart has no command, but k3s's settings have yet to be written. */
+export function supplyPlaybook({ hosts }: Cluster): string {
+  const { limitedPlaybook, settingSteps } = toolOf(hosts[0]);
+  if (limitedPlaybook === null) return `Follow ${manualLink(settingSteps)}.`;
+  return byFrontEnd({
+    action: `Add your playbook to the workflow as the ${optionNamed('command')}: see ${manualLink(`${GUIDE}#the-command`)}.`,
+    cli: `Add the option ${quoteWords('--command', limited(limitedPlaybook))}.`,
+  });
 }
 
 /** What the input `command` must be to upgrade a systemd host. */

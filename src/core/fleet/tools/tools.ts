@@ -11,6 +11,7 @@ import type { AnsibleRun } from './ansible-run.js';
 
 export const GUIDE = 'docs/reference/playbooks.md';
 export const ONE_AT_A_TIME: Page = 'docs/guide/run-your-playbook.md#one-node-at-a-time';
+const BY_HAND: Page = `${GUIDE}#without-fleet-role`;
 
 /** What an inventory shows of a cluster. */
 export interface Layout {
@@ -48,6 +49,8 @@ export interface Tool {
   readonly title: string;
   /** Its section in the guide. */
   readonly guide: Page;
+  /** How to change a k3s setting where `restart` cannot run the playbook. */
+  readonly settingSteps: Page;
   /** Variables that point to this tool. One of them in an inventory rules the other tools out. */
   readonly signs: readonly string[];
   /** Whether the inventory has everything that this tool needs. Without that, the tool is not recognized. */
@@ -77,7 +80,8 @@ export interface Tool {
 /** Not part of any tool: the guide has one for each tool that needs it. */
 export const UPGRADE_PLAYBOOK = 'upgrade-node.yml';
 
-const limited = (playbook: string): string => `ansible-playbook ${playbook} -i INVENTORY --limit "$FLEET_ROLE_HOST"`;
+export const limited = (playbook: string): string =>
+  `ansible-playbook ${playbook} -i INVENTORY --limit "$FLEET_ROLE_HOST"`;
 const runSite = (hosts: string): string => `Run k3s-ansible's site.yml with --limit ${hosts}.`;
 const runAddNode = (hosts: string): string =>
   `Run add-node.yml from ${manualLink(GUIDE)} with --limit ${hosts}. Do not run techno-tim's site.yml.`;
@@ -92,6 +96,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
   'k3s-ansible': {
     title: 'k3s-ansible',
     guide: `${GUIDE}#k3s-ansible`,
+    settingSteps: BY_HAND,
     signs: ['api_endpoint', 'server_config_yaml', 'agent_config_yaml'],
     requires: ({ has, isServerGroup }) =>
       has('api_endpoint') && has('k3s_version') && (isServerGroup('server') || has('server_group')),
@@ -119,6 +124,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
   'techno-tim': {
     title: 'techno-tim',
     guide: `${GUIDE}#techno-tim`,
+    settingSteps: `${GUIDE}#change-a-setting-with-techno-tim`,
     signs: ['apiserver_endpoint', 'kube_vip_tag_version', 'k3s_master_taint'],
     requires: ({ has, isServerGroup }) =>
       has('apiserver_endpoint') && (isServerGroup('master') || has('group_name_master')),
@@ -149,6 +155,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
   pyratlabs: {
     title: 'PyratLabs',
     guide: `${GUIDE}#pyratlabs`,
+    settingSteps: `${GUIDE}#change-a-setting-with-pyratlabs`,
     signs: [
       'k3s_control_node',
       'k3s_control_node_address',
@@ -203,6 +210,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
   collection: {
     title: 'exadev.github_runner',
     guide: `${GUIDE}#exadevgithub_runner`,
+    settingSteps: BY_HAND,
     // Its variables are no sign, because fleet-role reads them in every layout.
     signs: [],
     requires: ({ isCollectionLayout }) => isCollectionLayout(),
@@ -233,6 +241,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
   unknown: {
     title: 'Other tools',
     guide: `${GUIDE}#other-tools`,
+    settingSteps: `${GUIDE}#other-tools`,
     signs: [],
     requires: () => false,
     endpointVariable: 'api_endpoint',

@@ -154,9 +154,9 @@ class FlagReader {
       }
       const [next = '-'] = words;
       // The next word is a flag, or a template that spells one out.
-      const isFlagNext = /^-|\{.*--\w/s.test(this.#restore(next));
-      // The value of `--kubelet-arg --max-pods=250` only looks like a flag.
-      const takesNext = value === undefined && (name.endsWith('-arg') || !isFlagNext);
+      const isFlagNext = /^-(?!\d)|\{.*--\w/s.test(this.#restore(next));
+      // The value of `--kubelet-arg --max-pods=250` only looks like a flag, as may a secret.
+      const takesNext = value === undefined && (name.endsWith('-arg') || isCredentialName(name) || !isFlagNext);
       const written = takesNext ? (words.shift() ?? '') : (value ?? true);
       flags.push(...this.#buildFlags(SHORT_FLAGS[name] ?? name, written));
     }

@@ -4,6 +4,7 @@ import { manualLink } from '#core/messages/manual.js';
 import type { Note } from '#core/operations/refusal.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { hasRoleKey } from '#core/state/role-change/taints.js';
 import { isNodeOperation } from '#core/state/run-kind.js';
 import { listNames, namesOf } from '#core/text/lists.js';
 import { roleFlags } from '../role-change/flags.js';
@@ -92,8 +93,10 @@ function describeUndeclaredFlags(facts: Facts, host: HostFacts): readonly string
   ];
 }
 
+const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
+
 /**
- * The flags that every node in `role` has without the inventory declaring them, and that no node in `otherRole` has.
+ * The node flags that every node in `role` has without the inventory declaring them, and that no node in `otherRole` has.
  */
 function findUndeclaredRoleFlags({ hosts }: Facts, role: Role, otherRole: Role): readonly Flag[] {
   const withFlags = hosts.filter((host) => host.node?.flags !== undefined);
@@ -107,6 +110,7 @@ function findUndeclaredRoleFlags({ hosts }: Facts, role: Role, otherRole: Role):
     return declared.some((each) => (each.isKnown ? hasFlag([each], flag) : each.flag === flag.flag));
   };
   return (inRole[0]?.node?.flags ?? [])
+    .filter(({ flag, value }) => NODE_FLAGS.has(flag) && !MACHINE_SPECIFIC_FLAG.test(flag) && !hasRoleKey(value))
     .filter((flag) => inRole.every((host) => has(host, flag) && !isDeclared(host, flag)))
     .filter((flag) => !inOtherRole.some((host) => has(host, flag)));
 }

@@ -135,6 +135,7 @@ export function afterRestart(facts: Facts, host: HostFacts, step: StepOf<'restar
   }
 
   if (step.version !== undefined) change = { nodes: nodesWith(facts, host, { version: step.version }) };
+  else if (state.intent.maintenance?.onlyOutdated) change = { nodes: nodesWith(facts, host, { flags: undefined }) };
   // In a restart or an upgrade, the executor records the node in progress as a part of this step.
   const record = ownMaintenance(facts);
   if (record !== null)

@@ -23,7 +23,7 @@ const NOT_A_FLAG = String.raw`(?!['\\]*-)`;
 /** One shell word, such as a host's name or a path. */
 const OPERAND = `${NOT_A_FLAG}(?:${WORD_PART})+`;
 const SUBCOMMAND = `(?:init|explain|move ${OPERAND}|${MODES.join('|')})`;
-const SWITCHES = 'abandon|allow-rollback|dry-run|force-unreachable|lost|observe|verbose';
+const SWITCHES = 'abandon|allow-rollback|dry-run|force-unreachable|lost|observe|only-outdated|verbose';
 const FLAG = `--(?:${SWITCHES}|rollout(?: all)?|snapshot ${OPERAND})`;
 /** A call between double quotes or backticks (`\x60`), such as `"fleet-role move n3 n4 --lost"`. */
 const QUOTED_CALL = new RegExp(String.raw`(["\x60])fleet-role ${SUBCOMMAND}(?: ${OPERAND})?(?: ${FLAG})*\1`, 'u');

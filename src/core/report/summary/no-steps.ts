@@ -3,6 +3,7 @@
 
 import type { Cluster, VersionChange } from '#core/fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED, parseK3sVersion } from '#core/fleet/k3s-version.js';
+import { toolOf } from '#core/fleet/tools/tools.js';
 import { commandFor, flagOf, optionValue } from '#core/messages/option-names.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
@@ -29,6 +30,7 @@ const REASONS: readonly Reason[] = [
   explainNeedlessRejoin,
   explainVersionChange,
   explainPossibleAdoption,
+  explainSettingChange,
   explainMatchingHosts,
 ];
 
@@ -141,16 +143,30 @@ function explainNeedlessRejoin(_report: RunReport, { healthyRejoinTarget }: Clus
   );
 }
 
+function explainSettingChange(_report: RunReport, { cluster }: ClusterPlan): string | null {
+  if (!cluster.warnings.some(({ code }) => code === 'setting-change')) return null;
+  const owner = toolOf(cluster.hosts[0]).isRerunnable ? 'your playbook' : 'you';
+  return `No role changes. The edited k3s settings are left to ${owner}.`;
+}
+
+/** It names what was compared, because the inventory declares much that fleet-role cannot see on the hosts. */
 function explainMatchingHosts(report: RunReport, plan: ClusterPlan): string | null {
   if (!report.plan.observed || plan.cluster.isEnabled !== true) return null;
-  const notes = plan.notes.filter((note) => isHostNote(note) || note.code === 'hosts-headscale');
-  const exceptions = [...new Set(notes.flatMap(({ hosts }) => hosts))];
-  if (exceptions.length === 0) return describeNothingToDo(report, plan, 'every host matches the inventory');
+  const notes = plan.notes.filter(
+    (note) => isHostNote(note) || /^(?:hosts-headscale|settings-outdated)$/.test(note.code),
+  );
+  const exceptions = new Set(notes.flatMap(({ hosts }) => hosts));
+  const isConfirmed = (others?: readonly string[]): boolean => others?.every((name) => exceptions.has(name)) === true;
+  const compared = ['role', 'join URL'];
+  if (isConfirmed(plan.unconfirmed?.release)) compared.push('k3s release');
+  if (isConfirmed(plan.unconfirmed?.settings)) compared.push('the k3s settings that could be compared');
+  const matches = `matches the inventory in ${formatList(compared)}`;
+  if (exceptions.size === 0) return describeNothingToDo(report, plan, `every host ${matches}`);
   // Work may remain on these hosts, as on a lost server whose step has just failed.
   return describeNothingToDo(
     report,
     plan,
-    `every host except ${formatList(exceptions)} matches the inventory`,
+    `every host except ${formatList([...exceptions])} ${matches}`,
     'No changes:',
   );
 }

@@ -58,7 +58,7 @@ export interface NodeObservation {
   readonly unschedulable: boolean;
   /** The run that cordoned the node, from fleet-role's annotation; null if fleet-role did not cordon it. */
   readonly cordonedBy: string | null;
-  /** The node flags that k3s last started with, except those that identify the machine. */
+  /** The flags that k3s last started with. It masks only some secrets, so no report may show a value. */
   readonly flags?: readonly Flag[] | undefined;
   /** The flags that k3s compares at a join, if it last started as a server. */
   readonly criticalFlags?: CriticalFlags | undefined;

@@ -1,5 +1,6 @@
 import type { CriticalFlags } from '#core/fleet/critical-flags.js';
 import type { Role } from '#core/fleet/fleet.js';
+import type { ConfiguredFlag } from '#core/fleet/node-flags.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from '#core/operations/host-files.js';
 import type { NodeStorage } from '../volumes.js';
 import { type Known, valueOr } from './known.js';
@@ -124,6 +125,8 @@ export interface ServiceObservation {
   readonly program?: string | undefined;
   /** The `etcd-snapshot-dir` of a systemd unit, if it has one. */
   readonly snapshotDir?: string | undefined;
+  /** The flags in a systemd unit's files. They include secrets, so they are behind a function, which no log can print. */
+  readonly listFlags?: () => readonly ConfiguredFlag[] | undefined;
   /** For a server: the flags that k3s compares at a join, as its next start would have them. Undefined if unknown. */
   readonly criticalFlags?: CriticalFlags | undefined;
   /** Compose: `criticalFlags` were read from the text of an entrypoint script, which may not use all that it names. */

@@ -27,7 +27,9 @@ export function createMaintenanceRequest(
     ...run,
     host: settings.host,
     usesCommand: settings.command !== null,
-    allowsUnchanged: settings.allowUnchanged,
+    // A node's settings show more exactly than a new process whether the command has worked.
+    allowsUnchanged: settings.allowUnchanged || (settings.onlyOutdated && settings.command !== null),
+    onlyOutdated: settings.onlyOutdated,
     abandons: settings.abandon,
     timeoutSeconds: settings.stepTimeout,
   };

@@ -10,7 +10,7 @@ import { NO_BASE, type PlanInput, planInputs } from '#core/plan/inputs/plan-inpu
 import { makePlan } from '#core/plan/make-plan.js';
 import { asPlainApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
 import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
-import type { ClusterPlan } from '#core/plan/plan.js';
+import { type ClusterPlan, findUnconfirmedHosts } from '#core/plan/plan.js';
 import { badReleaseNotes, listSuspectHosts } from '#core/plan/restart/maintenance/bad-release.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
@@ -42,7 +42,8 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   if (!plan.cluster.valid) return { ...plan, drift: rateDrift(facts, plan) };
 
   const editedHosts = listEditedHosts(edit);
-  plan = { ...plan, notes: [...buildDriftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes] };
+  const notes = [...buildDriftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes];
+  plan = { ...plan, notes, unconfirmed: findUnconfirmedHosts(factsAtHead) };
 
   if (clients === undefined) return { ...plan, drift: rateDrift(facts, plan) };
 

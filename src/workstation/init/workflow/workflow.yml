@@ -55,6 +55,9 @@ on:
       force:
         description: "force (force-unreachable): remove unreachable servers from etcd, and forget deleted hosts. Power them off first."
         type: boolean
+      only-outdated:
+        description: "only-outdated: restart only the nodes that lack a k3s setting of the inventory"
+        type: boolean
       abandon:
         description: "abandon: give up an unfinished restart or upgrade"
         type: boolean
@@ -101,6 +104,7 @@ jobs:
           confirm: ${{ inputs.confirm }}
           rollout: ${{ inputs.rollout && 'all' || false }}
           force-unreachable: ${{ inputs.force || false }}
+          only-outdated: ${{ inputs.only-outdated || false }}
           abandon: ${{ inputs.abandon || false }}
           drift-issue: true
           # Stops a merge whose role changes no pull request showed. A manual apply accepts them.

@@ -6,6 +6,7 @@ import {
   type CriticalFlags,
   criticalFlagsOf,
 } from '#core/fleet/critical-flags.js';
+import type { ConfiguredFlag } from '#core/fleet/node-flags.js';
 import { K3S_CONTAINERD } from '../../pods/pod-processes.js';
 import {
   appends,
@@ -75,6 +76,19 @@ export function readCriticalFlags(service: K3sService): CriticalFlags | undefine
     return values.map((value) => ({ flag, value }));
   });
   return criticalFlagsOf(flags);
+}
+
+/** Undefined if a variable on the command line may hide some. */
+export function listConfiguredFlags(service: K3sService): readonly ConfiguredFlag[] | undefined {
+  if (findCommandVariable(service) !== undefined) return undefined;
+  const main = service.files.find(({ kind }) => kind === 'config');
+  return service.files.flatMap((file) => {
+    if (file.kind === 'environment') return [];
+    const place = file.kind === 'config' && file !== main ? 'drop-in' : file.kind;
+    return file.settings.flatMap(({ flag, values }) =>
+      (values.length === 0 ? ['true'] : values).map((value) => ({ flag, value, place })),
+    );
+  });
 }
 
 export function findContainerdSocket(services: readonly K3sService[]): string {

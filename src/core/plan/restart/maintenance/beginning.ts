@@ -1,3 +1,4 @@
+import { COMMANDS } from '#core/operations/command-properties.js';
 import type { MaintenanceRecord } from '#core/operations/restart-record.js';
 import type { Step } from '#core/operations/step.js';
 import type { MaintenanceRequest } from '#core/state/cluster-state.js';
@@ -85,6 +86,8 @@ function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly 
     usesCommand,
     target: findTarget(facts, request),
     ...(request.allowsUnchanged && { allowsUnchanged: true }),
+    ...(request.onlyOutdated && { onlyOutdated: true }),
+    ...(usesCommand && !COMMANDS[mode].upgrades && { commit: facts.state.intent.head }),
     clusters: request.clusters,
     snapshot: null,
     finished: [],
@@ -127,6 +130,22 @@ export function planNewTarget(
   const needsRestart = !failed.isInService || needsUpgrade(failed, request);
   const active = { ...(earlier.active ?? stateBeforeRestart(facts, failed)), failed: needsRestart, isLate: false };
   return runSteps(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+}
+
+/** Gives every selected node a turn, even one that has had it. A node whose restart has begun keeps its place. */
+export function planRenewal(facts: Facts, request: MaintenanceRequest, earlier: MaintenanceRecord): NextSteps {
+  const selected = selectHosts(facts, request);
+  const unfinished = listUnfinishedHosts(facts, earlier).filter(
+    (host) => !request.onlyOutdated || host.isCordonedByUs || host.name === earlier.active?.host,
+  );
+  const queue = [...new Set([...selected, ...unfinished])];
+  // An attempt that has succeeded would otherwise only be verified.
+  const needsRepeat = selected.some(({ name }) => name === earlier.active?.host);
+  const active = earlier.active && { ...earlier.active, failed: earlier.active.failed || needsRepeat };
+  const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, active };
+  const snapshot = earlier.snapshot === null ? planSnapshot(facts, request, queue) : [];
+  const why = 'The nodes may need other settings than when the restart began.';
+  return runSteps([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);
 }
 
 export function awaitDeadline(facts: Facts, { active }: MaintenanceRecord): NextSteps | null {

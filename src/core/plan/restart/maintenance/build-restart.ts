@@ -10,7 +10,11 @@ import { needsUpgrade } from './select-hosts.js';
 
 // The node restart that `restart` or `upgrade` makes on a host, and the backup that precedes it.
 
-export function describeReason(host: HostFacts, { mode }: Pick<MaintenanceRequest, 'mode'>): string {
+export function describeReason(
+  host: HostFacts,
+  { mode, onlyOutdated }: Pick<MaintenanceRequest, 'mode' | 'onlyOutdated'>,
+): string {
+  if (onlyOutdated) return 'The node lacks a declared k3s setting.';
   if (!COMMANDS[mode].upgrades) return 'A restart was requested.';
   const running = host.nodeVersion;
   const isOther = running && !runsVersion(host);

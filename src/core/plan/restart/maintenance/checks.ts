@@ -18,6 +18,7 @@ import { checkClusterExists, clusterBlockers } from '../../rules/blockers.js';
 import { requireNotTakenOut } from '../../rules/drain.js';
 import { checkRestartable, refuse, refuseUntilApplied } from '../node-restart-checks.js';
 import { checkAgentAheadOfServers } from './failed-node.js';
+import { checkSettingsWritten } from './only-outdated.js';
 import { needsMaintenance } from './select-hosts.js';
 import { abandon } from './unfinished.js';
 
@@ -60,7 +61,8 @@ export function checkQueue(facts: Facts, request: MaintenanceRequest, queue: rea
     requireNotTakenOut(facts, host) ??
     checkRestartable(facts, host)[0] ??
     checkOwnMachine(request, host)[0] ??
-    checkUpgrade(facts, request, host, queue)[0];
+    checkUpgrade(facts, request, host, queue)[0] ??
+    (request.onlyOutdated && !request.usesCommand ? checkSettingsWritten(facts, host)[0] : undefined);
   return queue.filter((host) => needsMaintenance(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
 }
 

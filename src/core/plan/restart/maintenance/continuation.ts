@@ -23,6 +23,7 @@ import {
   type RecordInProgress,
 } from './checks.js';
 import { continuesRecord } from './match-record.js';
+import { checkSettingsArrived } from './only-outdated.js';
 import {
   catchesUpLater,
   isLeftForLater,
@@ -44,6 +45,9 @@ export function planContinuation(facts: Facts, request: MaintenanceRequest, reco
   const queue = unfinished.filter((each) => !isLeftForLater(facts, each));
   const [host] = queue;
   if (host === undefined) return planEnd(facts, request, record, unfinished);
+  // The node works without its settings, so the run returns it to service and ends. Nothing is left to continue.
+  if (request.onlyOutdated && record.active === null && checkSettingsArrived(facts).length > 0)
+    return planEnd(facts, request, record, []);
 
   const waiting = awaitDeadline(facts, record);
   if (waiting !== null) return waiting;
@@ -158,7 +162,7 @@ function planEnd(
   if (deferred.length > 0) return stop([describeDeferred(record, deferred)]);
   // A laptop that has fallen asleep after its drain would otherwise take no pods until the next apply.
   const drained = unfinished.find((host) => host.isCordonedByUs);
-  if (drained) return batch(drained.name, 'The node is upgraded in a later run.', { action: 'uncordon' });
+  if (drained) return batch(drained.name, 'The node gets its turn in a later run.', { action: 'uncordon' });
   return batch(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 
@@ -168,6 +172,7 @@ export function checkFinished(facts: Facts, request: MaintenanceRequest): readon
     const message = `The record of this ${request.mode} has disappeared from the ConfigMap kube-system/fleet-role. Find out what removed it, then run this again.`;
     return [{ code: 'not-verified', message, hosts: [] }];
   }
+  if (request.onlyOutdated) return [...checkEndState(facts), ...checkSettingsArrived(facts)];
   // The run may have ended without a sleeping agent, which may have woken since.
   const isSkipped = (host: HostFacts): boolean => host.desiredRole === 'agent' && !host.wasStarted;
   const outdated = selectHosts(facts, request).filter((host) => needsUpgrade(host, request) && !isSkipped(host));

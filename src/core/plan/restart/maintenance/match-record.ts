@@ -12,7 +12,7 @@ import { formatTarget, runsOlderVersion, targetVersionOf } from '#core/state/upg
 // declares v1.36.3, it *retargets* the record, and starts over. `restart` and `upgrade n3` do neither.
 
 /** What the operator has asked for. A record has these fields too, so it can stand for the run that wrote it. */
-type Invocation = Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand'>;
+type Invocation = Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand' | 'onlyOutdated'>;
 
 const targetOfCluster = memoize(({ hosts }: Cluster) => formatTarget(hosts));
 
@@ -28,12 +28,23 @@ export function findTarget({ state }: Facts, { mode, host }: Invocation): string
 
 /**
  * An upgrade may continue with or without the operator's command, because the version of each node shows the result. A
- * restart may not, because a restart of k3s cannot stand in for a reboot.
+ * restart may not, because a restart of k3s cannot stand in for a reboot. Nor may it leave out a recorded node because
+ * that node has the declared settings.
  */
 export function continuesRecord(facts: Facts, request: Invocation, record: MaintenanceRecord): boolean {
   if (!isRecordOf(record, request)) return false;
   if (COMMANDS[request.mode].upgrades) return findTarget(facts, request) === record.target;
-  return request.usesCommand === record.usesCommand;
+  return request.usesCommand === record.usesCommand && (!request.onlyOutdated || record.onlyOutdated === true);
+}
+
+/**
+ * Whether the request continues the restart, but has to select its nodes again. A playbook has given the finished nodes
+ * the settings of another commit, and which nodes are outdated changes with every commit and every playbook run.
+ */
+export function renewsRecord(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): boolean {
+  if (record.target !== null || !continuesRecord(facts, request, record)) return false;
+  const runsPlaybook = request.allowsUnchanged || Boolean(request.ansibleRun?.playbooks.length);
+  return record.onlyOutdated === true || (runsPlaybook && record.commit !== facts.state.intent.head);
 }
 
 /** Whether the request is the upgrade that wrote the record, but the inventory now declares other exact releases. */

@@ -4,10 +4,11 @@ import type { HostFacts } from '#core/state/host-facts.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { type NextSteps, stop } from '../../host-plan.js';
 import { checkUnattended } from './after-apply.js';
-import { planBeginning, planNewTarget } from './beginning.js';
+import { planBeginning, planNewTarget, planRenewal } from './beginning.js';
 import { nodeOperationBlockers } from './checks.js';
 import { checkFinished, planAbandonment, planContinuation } from './continuation.js';
-import { replacesRestart, retargetsRecord } from './match-record.js';
+import { renewsRecord, replacesRestart, retargetsRecord } from './match-record.js';
+import { checkSettingsReadable } from './only-outdated.js';
 import { planOutOfTurn } from './out-of-turn.js';
 import { planRepairInOutage } from './repair.js';
 
@@ -25,6 +26,8 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   const blockers = nodeOperationBlockers(facts);
   if (blockers.length > 0) return planRepairInOutage(facts, stop(blockers)) ?? stop(blockers);
   if (request.abandons) return stop([]);
+  const unreadable = request.onlyOutdated ? checkSettingsReadable(facts) : [];
+  if (unreadable.length > 0) return stop(unreadable);
   const named = facts.host(request.host ?? '');
   if (named?.entry.isOutOfTurn) return planOutOfTurn(facts, request, named);
   // The restart that ends the outage of an only server precedes the work on the record.
@@ -35,5 +38,6 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   if (record === null) return hasBegun ? stop(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
   if (replacesRestart(facts, request, record)) return planBeginning(facts, contacted, request);
   if (retargetsRecord(facts, request, record)) return planNewTarget(facts, contacted, request, record);
+  if (!hasBegun && renewsRecord(facts, request, record)) return planRenewal(facts, request, record);
   return planContinuation(facts, request, record);
 }

@@ -8,6 +8,7 @@ import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { wasServer } from '#core/state/lost-hosts/deferred-work.js';
 import { memoize } from '#core/state/memoize.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { hasOutdatedSettings } from '#core/state/restart/outdated-settings.js';
 import { runsNewerVersion, runsVersion } from '#core/state/upgrade/progress.js';
 
 // Which hosts `restart` and `upgrade` work on, and in which order. A run that begins selects them from the inventory,
@@ -28,6 +29,7 @@ export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly
 function isSelected(facts: Facts, host: HostFacts, request: MaintenanceRequest): boolean {
   // The upgrade that ends an apply downgrades no node.
   if (!needsMaintenance(host, request) || (request.followsApply && runsNewerVersion(host))) return false;
+  if (request.onlyOutdated && !hasOutdatedSettings(host)) return false;
   if (request.host !== null) return host.name === request.host;
   // A restart leaves out the Headscale server. An upgrade cannot, because no agent may overtake a server, so it selects
   // that server and is refused.
@@ -85,10 +87,12 @@ export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
 }
 
 /**
- * Whether an upgrade ends without this agent, which the next one finds by its version. A restart has no such evidence,
- * so the agent stays in its record. So it does if the operator's `upgrade` meets anything but a machine that is asleep.
+ * Whether the run ends without this agent, which the next one finds by its version or its settings. A plain restart has
+ * no such evidence, so the agent stays in its record. So it does if the operator's run meets anything but a machine that
+ * is asleep.
  */
 export function catchesUpLater(facts: Facts, request: MaintenanceRequest, host: HostFacts): boolean {
-  if (!COMMANDS[request.mode].upgrades || request.host !== null || !isLeftForLater(facts, host)) return false;
+  const hasEvidence = COMMANDS[request.mode].upgrades || request.onlyOutdated;
+  if (!hasEvidence || request.host !== null || !isLeftForLater(facts, host)) return false;
   return request.followsApply === true || !(host.answersSsh || host.isTakenOut);
 }

@@ -51,18 +51,18 @@ import { findTarget, retargetsRecord } from './match-record.js';
 
 // What every command says about a restart or an upgrade that has not finished.
 
-function resume({ mode, host }: MaintenanceRecord): MaintenanceCommand {
-  return { kind: 'maintenance', mode, ...(host !== null && { host }) };
+function resume({ mode, host, onlyOutdated }: MaintenanceRecord): MaintenanceCommand {
+  return { kind: 'maintenance', mode, ...(host !== null && { host }), ...(onlyOutdated && { onlyOutdated }) };
 }
 
 /** The options that the operator has to add to `resume`, because the record does not store their command. */
-function ownOptions({ allowsUnchanged }: MaintenanceRecord): string {
-  if (!allowsUnchanged) return `your ${optionToChange('command')}`;
+function ownOptions({ allowsUnchanged, onlyOutdated }: MaintenanceRecord): string {
+  if (!allowsUnchanged || onlyOutdated) return `your ${optionToChange('command')}`;
   return `your ${bareOption('command')} and ${optionToChange('allow-unchanged')}`;
 }
 
 export function abandon(record: MaintenanceRecord): MaintenanceCommand {
-  return { ...resume(record), abandon: true };
+  return { ...resume({ ...record, onlyOutdated: undefined }), abandon: true };
 }
 
 function orAbandon(record: MaintenanceRecord, remedy: Remedy): Remedy {
@@ -217,6 +217,7 @@ function describeDifference(record: MaintenanceRecord, request: MaintenanceReque
   if (request.host !== record.host) {
     return `It covers ${record.host ?? 'every host'}, but this run is for ${request.host ?? 'every host'}.`;
   }
+  if (request.usesCommand === record.usesCommand) return `It began without ${bareOption('only-outdated')}.`;
   const [began, now] = record.usesCommand ? ['with', 'none'] : ['without', 'one'];
   return `It began ${began} ${bareOption('command')}, but this run has ${now}.`;
 }
@@ -232,7 +233,7 @@ export function describeDeferred(record: MaintenanceRecord, hosts: readonly Host
   }
   if (unreachable.length > 0) fixes.push(describeUnreachableHosts(record, unreachable));
   const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
-  const message = `${fixes.join(' ')} Then run ${quoteCommands(resume(record))}${options}. It skips the finished nodes.`;
+  const message = `${fixes.join(' ')} Then run ${quoteCommands(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
   const reconnect = names.map((host) => ({ kind: 'reconnect', host }) as const);
   const actions = [...reconnect, ...uncordons, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
   return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };

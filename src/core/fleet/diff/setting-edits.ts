@@ -1,0 +1,77 @@
+// Only the provisioning tool writes k3s's settings to a host. An edit of one therefore needs no step, but the report must
+// not say that there is nothing to do.
+
+import type { Inventory } from '#core/inventory/inventory.js';
+import type { Warning } from '#core/messages/problem.js';
+import { formatList } from '#core/text/lists.js';
+import { listCriticalChanges, listDifferingFlags, MANAGED_FLAGS } from '../compare-flags.js';
+import { NO_LOCATION } from '../discovery/discovered-cluster.js';
+import { hasFlag, replaces } from '../node-flags.js';
+import { adviseOnSettings } from '../tools/advice.js';
+import { PREFIX } from '../variables.js';
+import type { Edit } from './edit.js';
+
+/** Playbooks keep further settings of k3s in variables with such names, whose values fleet-role does not read. */
+const UNREAD_SETTINGS = new RegExp(
+  String.raw`^(?:k3s_\w*(?:config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${PREFIX}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`,
+);
+
+interface SettingEdit {
+  readonly host: string;
+  readonly variables: readonly string[];
+  /** Whether the node would count as outdated until it has the new settings. */
+  readonly isDetectable: boolean;
+  readonly critical: readonly string[];
+  readonly changesTaint: boolean;
+  readonly removesLabel: boolean;
+}
+
+/** One warning for all hosts that keep their role. It names no value, which may be a secret. */
+export function settingEdits(edit: Edit): readonly Warning[] {
+  const edits = edit.kept.flatMap((pair) => (pair.old.role === pair.host.role ? compareSettings(edit, pair) : []));
+  if (edits[0] === undefined) return [];
+  const hosts = edits.map(({ host }) => host);
+  const variables = [...new Set(edits.flatMap((each) => each.variables))];
+  const sentences = [`An apply does not write the edit of ${formatList(variables)} to ${formatList(hosts)}.`];
+  if (edits.some(({ changesTaint }) => changesTaint))
+    sentences.push(
+      'A restart does not change the taints of a Node either, so make that change with kubectl taint too.',
+    );
+  if (edits.some(({ removesLabel }) => removesLabel))
+    sentences.push('k3s never removes a label from a Node, so remove it with kubectl label too.');
+  const isDetectable = edits.every((each) => each.isDetectable);
+  const critical = edits.flatMap((each) => each.critical);
+  sentences.push(adviseOnSettings(edit.after, { isDetectable, critical, awaitsApply: true }));
+  const { file, line } = edit.inventory.valuesOf(edits[0].host, variables[0] ?? '')[0] ?? NO_LOCATION;
+  return [{ code: 'setting-change', message: sentences.join(' '), file, line, hosts }];
+}
+
+function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): readonly SettingEdit[] {
+  const before = old.provisioning.settingsAs(host.role).flags;
+  const after = host.provisioning.settingsAs(host.role).flags;
+  const removed = before.filter((each) => !hasFlag(after, each));
+  const changed = [...after.filter((each) => !hasFlag(before, each)), ...removed].filter(
+    ({ flag }) => !MANAGED_FLAGS.includes(flag),
+  );
+  // The text of a template that only Ansible can evaluate stays the same when a variable in it is edited.
+  const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
+  const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
+  const textOf = (inventory: Inventory, owner: string, name: string): string =>
+    JSON.stringify(inventory.valuesOf(owner, name)[0]?.written ?? null);
+  const unread = names
+    .filter((name) => UNREAD_SETTINGS.test(name) || inTemplates.includes(name))
+    .filter((name) => textOf(edit.baseInventory, old.name, name) !== textOf(edit.inventory, host.name, name));
+  const variables = [...changed.map(({ variable }) => variable), ...unread];
+  if (variables.length === 0) return [];
+  const flags = changed.map(({ flag }) => flag);
+  return [
+    {
+      host: host.name,
+      variables,
+      isDetectable: listDifferingFlags(after, before, []).length > 0,
+      critical: host.role === 'server' ? listCriticalChanges(flags, before, after) : [],
+      changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
+      removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
+    },
+  ];
+}

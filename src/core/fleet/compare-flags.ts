@@ -20,12 +20,15 @@ export function isComparable({ flag, isKnown }: DeclaredFlag): boolean {
   return isKnown && /^[a-z][a-z\d-]*$/.test(flag) && !MANAGED_FLAGS.includes(flag) && flag !== 'node-taint';
 }
 
-/** `--disable a,b` equals `--disable a --disable b`, and Ansible renders a boolean as `True`. */
-function itemsOf(flags: readonly Flag[]): readonly string[] {
-  return flags
-    .flatMap(({ flag, value }) => (flag.endsWith('-arg') ? value : value.split(',')))
-    .map((item) => item.replace(/\b(?:True|False)\b/g, (word) => word.toLowerCase()));
+/** Gives equal settings one spelling: `--disable a,b` is `--disable a --disable b`, and Ansible's `True` is `true`. */
+export function normalizeFlags<T extends Flag>(flags: readonly T[]): readonly T[] {
+  return flags.flatMap((each) => {
+    const value = each.value.replace(/\b(?:True|False)\b/g, (word) => word.toLowerCase());
+    return (each.flag.endsWith('-arg') ? [value] : value.split(',')).map((item) => ({ ...each, value: item }));
+  });
 }
+
+const itemsOf = (flags: readonly Flag[]): readonly string[] => normalizeFlags(flags).map(({ value }) => value);
 
 /**
  * The names of the flags for which `actual` lacks a declared value, or has one that is no longer declared.

@@ -42,12 +42,8 @@ export async function restart(request: CommandContext): Promise<RunReport> {
  * it, unless the nodes of that restart have to be selected again.
  */
 function omitFinishedClusters(assessments: readonly Assessment[]): readonly Assessment[] {
+  if (assessments.map(factsOf).some(renewsRecord)) return assessments;
   const records = assessments.map((assessment) => currentMaintenance(factsOf(assessment)));
-  const isRenewed = assessments.some((assessment, index) => {
-    const [request, record] = [assessment.intent.maintenance, records[index]];
-    return request && record && renewsRecord(factsOf(assessment), request, record);
-  });
-  if (isRenewed) return assessments;
   return assessments.filter(({ input }, index) => {
     if (records[index]) return true;
     const laterRecords = records.slice(index + 1);

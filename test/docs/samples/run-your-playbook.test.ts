@@ -50,7 +50,6 @@ testTask('a setting reaches every node, also after a correction without an apply
   expect(await runPlaybook(operator, 'mini4')).toEqual(minis(2, 3, 1, 4));
   operator.replace('inventory.yml', wrong, right);
   operator.session.commit();
-  expect(await runPlaybook(operator)).toEqual(minis(4, 5));
-  expect(await runPlaybook(operator)).toHaveLength(5);
+  expect(await runPlaybook(operator)).toEqual(minis(4, 2, 3, 1, 5));
   await operator.run('drift');
 });

@@ -283,6 +283,7 @@ test.each([
   [{ mode: 'upgrade', 'k3s-mirror': '/srv/k3s' }, 'http or https URL'],
   [{ mode: 'restart', 'allow-unchanged': 'true' }, 'Only a restart with the input command'],
   [{ mode: 'upgrade', command: PLAYBOOK, 'allow-unchanged': 'true' }, 'Only a restart with the input command'],
+  [{ mode: 'upgrade', 'only-outdated': 'true' }, 'Only restart accepts the input only-outdated'],
   [{ mode: 'auto', command: PLAYBOOK }, 'Only restart or upgrade'],
 ])('rejects %o', async (inputs, message) => {
   await expect((await simulatedFleet('')).run(inputs)).rejects.toThrow(message);
@@ -299,10 +300,8 @@ async function twoClusters(failing?: string) {
   onTestFinished(() => void vi.restoreAllMocks());
   onTestFinished(() => rm(folder, { recursive: true }));
   const inventory = '[alpha]\nn1\n[beta]\nn2\n[all:vars]\nk3s_control_node=true\nfleet_role_enabled=true';
-  const record = {
-    commit: await (await GitRepository.create(folder)).commit({ 'hosts.ini': inventory }),
-    repository: 'fleet',
-  };
+  const repository = await GitRepository.create(folder);
+  const record = { commit: await repository.commit({ 'hosts.ini': inventory }), repository: 'fleet' };
   const faults = new Set([`drain ${failing}`]);
   const inject = ({ action, host }) => (faults.delete(`${action} ${host}`) ? 'fail' : undefined);
   const [alpha, beta] = [['SS'], ['--', 'SS']].map((roles) =>
@@ -334,7 +333,7 @@ async function twoClusters(failing?: string) {
       step.action === 'restart-service' ? step.host : [],
     ),
   });
-  return { beta, restart };
+  return { alpha, beta, repository, restart };
 }
 
 test.each([
@@ -344,6 +343,15 @@ test.each([
   const { restart } = await twoClusters(failing);
   expect(await restart()).toEqual({ result: 'failed', restarted });
   expect(await restart()).toEqual({ result: 'applied', restarted: ['n1', 'n2'] });
+});
+
+test('a playbook in another commit returns to the cluster that had finished', async () => {
+  const { alpha, repository, restart } = await twoClusters('n2');
+  const inputs = { command: 'true "$FLEET_ROLE_HOST"', 'allow-unchanged': 'true' };
+  const drains = () => alpha.log.filter((each) => each === 'drain n1').length;
+  expect([(await restart(inputs)).result, drains()]).toEqual(['failed', 1]);
+  await repository.commit({ 'site.yml': '[]' });
+  expect([(await restart(inputs)).result, drains()]).toEqual(['applied', 2]);
 });
 
 test('a refusal in a later cluster holds back the first', async () => {

@@ -4,7 +4,7 @@
 import type { Inventory } from '#core/inventory/inventory.js';
 import type { Warning } from '#core/messages/problem.js';
 import { formatList } from '#core/text/lists.js';
-import { listCriticalChanges, listDifferingFlags, MANAGED_FLAGS } from '../compare-flags.js';
+import { listCriticalChanges, listDifferingFlags, MANAGED_FLAGS, normalizeFlags } from '../compare-flags.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { hasFlag, replaces } from '../node-flags.js';
 import { adviseOnSettings } from '../tools/advice.js';
@@ -13,7 +13,7 @@ import type { Edit } from './edit.js';
 
 /** Playbooks keep further settings of k3s in variables with such names, whose values fleet-role does not read. */
 const UNREAD_SETTINGS = new RegExp(
-  String.raw`^(?:k3s_\w*(?:config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${PREFIX}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`,
+  String.raw`^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${PREFIX}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`,
 );
 
 interface SettingEdit {
@@ -47,8 +47,8 @@ export function settingEdits(edit: Edit): readonly Warning[] {
 }
 
 function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): readonly SettingEdit[] {
-  const before = old.provisioning.settingsAs(host.role).flags;
-  const after = host.provisioning.settingsAs(host.role).flags;
+  const before = normalizeFlags(old.provisioning.settingsAs(host.role).flags);
+  const after = normalizeFlags(host.provisioning.settingsAs(host.role).flags);
   const removed = before.filter((each) => !hasFlag(after, each));
   const changed = [...after.filter((each) => !hasFlag(before, each)), ...removed].filter(
     ({ flag }) => !MANAGED_FLAGS.includes(flag),

@@ -12,7 +12,7 @@ import type { PlanInput } from '#core/plan/inputs/plan-inputs.js';
 import { makePlan } from '#core/plan/make-plan.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import { isUpgradeDue } from '#core/plan/restart/maintenance/after-apply.js';
-import { retargetsRecord } from '#core/plan/restart/maintenance/match-record.js';
+import { renewsRecord, retargetsRecord } from '#core/plan/restart/maintenance/match-record.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import { type Desired, hostsToContact } from '#core/state/desired.js';
 import { Facts } from '#core/state/facts.js';
@@ -158,13 +158,13 @@ function describeFormerAddresses(desired: Desired): string {
   return JSON.stringify(hostsToContact(desired).map(({ before }) => before?.address));
 }
 
-/** A restart or an upgrade of the whole cluster orders the servers by the etcd leader, once, when it begins. */
+/** A restart or an upgrade of the whole cluster orders the servers by the etcd leader whenever it selects them. */
 function needsLeader(facts: Facts, record: LastAppliedRecord | null): boolean {
   const { intent } = facts.state;
   const endsWithUpgrade = ['proposal', 'change'].includes(COMMANDS[intent.mode].report) && isUpgradeDue(facts);
   const coversAllHosts = intent.maintenance?.host === null || endsWithUpgrade;
   const stored = record?.maintenance;
-  const hasBegun = stored !== undefined && !retargetsRecord(facts, stored, stored);
+  const hasBegun = stored !== undefined && !retargetsRecord(facts, stored, stored) && !renewsRecord(facts);
   return coversAllHosts && !hasBegun && facts.members.apiServers.length > 1;
 }
 

@@ -171,3 +171,17 @@ test.each([
   });
   expect(buildObservation(machine).obstacle).toEqual(obstacle);
 });
+
+test("each flag in a unit's files has its place, unless a variable may hide some", async () => {
+  const files = { [CONFIG]: 'kubelet-arg: [a=1]\n', [`${CONFIG}.d/own.yaml`]: 'kubelet-arg+: b=2\n' };
+  const flagsWith = async (flags: string) =>
+    buildObservation(
+      await machineOf(4, 'agent', { flags, files, env: 'K3S_TOKEN=x' }),
+    ).services.value.agent.listFlags();
+  expect(await flagsWith('--debug')).toEqual([
+    { flag: 'kubelet-arg', value: 'a=1', place: 'config' },
+    { flag: 'kubelet-arg', value: 'b=2', place: 'drop-in' },
+    { flag: 'debug', value: 'true', place: 'command' },
+  ]);
+  expect(await flagsWith('$OPTIONS')).toBeUndefined();
+});

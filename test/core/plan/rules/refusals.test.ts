@@ -475,6 +475,7 @@ test('every refusal code has a case here, or in the tests of preflight, the end 
     '../../../engine/commands/drain-and-uncordon.long.test.ts',
     '../../../engine/reconcile/purge-keys.test.ts',
     '../../../engine/commands/restore.long.test.ts',
+    '../../../engine/commands/settings.long.test.ts',
     '../recovery.test.ts',
     '../../diagnosis/everyday-faults.test.ts',
     '../../../model/maintenance.test.ts',
@@ -485,6 +486,5 @@ test('every refusal code has a case here, or in the tests of preflight, the end 
     .join();
   const isTested = (code: string) =>
     CASES.some((each) => each.code === code) || [`'${code}'`, `[${code}]`].some((each) => others.includes(each));
-  // Only earlier releases report this code, and their messages link to its entry.
-  expect(REFUSAL_CODES.filter((code) => !isTested(code))).toEqual(['needs-command']);
+  expect(REFUSAL_CODES.filter((code) => !isTested(code))).toEqual([]);
 });

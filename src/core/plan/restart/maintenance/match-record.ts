@@ -4,6 +4,7 @@ import { isRecordOf, type MaintenanceRecord } from '#core/operations/restart-rec
 import type { MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
 import { memoize } from '#core/state/memoize.js';
+import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { formatTarget, runsOlderVersion, targetVersionOf } from '#core/state/upgrade/progress.js';
 
 // Whether a run may take over the record of an unfinished restart or upgrade.
@@ -38,11 +39,12 @@ export function continuesRecord(facts: Facts, request: Invocation, record: Maint
 }
 
 /**
- * Whether the request continues the restart, but has to select its nodes again. A playbook has given the finished nodes
+ * Whether this run continues the recorded restart, but has to select its nodes again. A playbook has given the finished nodes
  * the settings of another commit, and which nodes are outdated changes with every commit and every playbook run.
  */
-export function renewsRecord(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): boolean {
-  if (record.target !== null || !continuesRecord(facts, request, record)) return false;
+export function renewsRecord(facts: Facts): boolean {
+  const [request, record] = [facts.state.intent.maintenance, currentMaintenance(facts)];
+  if (request === undefined || record?.target !== null || !continuesRecord(facts, request, record)) return false;
   const runsPlaybook = request.allowsUnchanged || Boolean(request.ansibleRun?.playbooks.length);
   return record.onlyOutdated === true || (runsPlaybook && record.commit !== facts.state.intent.head);
 }

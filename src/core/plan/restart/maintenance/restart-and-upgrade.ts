@@ -38,6 +38,6 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   if (record === null) return hasBegun ? stop(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
   if (replacesRestart(facts, request, record)) return planBeginning(facts, contacted, request);
   if (retargetsRecord(facts, request, record)) return planNewTarget(facts, contacted, request, record);
-  if (!hasBegun && renewsRecord(facts, request, record)) return planRenewal(facts, request, record);
+  if (!hasBegun && renewsRecord(facts)) return planRenewal(facts, request, record);
   return planContinuation(facts, request, record);
 }

@@ -4331,8 +4331,7 @@ function findOutdatedSettings(facts) {
     const outdated = facts.hosts.filter(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOutdatedSettings */ .Cl);
     if (outdated.length === 0)
         return [];
-    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(outdated);
-    const cause = `k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)} does not run with the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(outdated.flatMap(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listOutdatedFlags */ .iq))}.`;
+    const causes = [...Map.groupBy(outdated, ({ desiredRole }) => desiredRole).values()].map((group) => `k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(group))} differs from the inventory in ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(group.flatMap(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listOutdatedFlags */ .iq))}.`);
     const critical = outdated
         .filter(({ desiredRole }) => desiredRole === 'server')
         .flatMap((host) => (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listCriticalChanges */ .vx)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listOutdatedFlags */ .iq)(host), (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listComparedFlags */ .jM)(host), host.node?.flags ?? []));
@@ -4340,7 +4339,7 @@ function findOutdatedSettings(facts) {
     const fix = unfinished
         ? `First finish the ${unfinished}.`
         : (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnSettings */ .xk)(facts.state.desired.cluster, { isDetectable: true, critical });
-    return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(cause, fix), hosts }];
+    return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(causes.join(' '), fix), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(outdated) }];
 }
 
 
@@ -8079,6 +8078,7 @@ function hasNewSshAddress(before, host) {
 /* harmony export */   A: () => (/* binding */ listDifferingFlags),
 /* harmony export */   mp: () => (/* binding */ MANAGED_FLAGS),
 /* harmony export */   n9: () => (/* binding */ isComparable),
+/* harmony export */   vS: () => (/* binding */ normalizeFlags),
 /* harmony export */   vx: () => (/* binding */ listCriticalChanges)
 /* harmony export */ });
 /* harmony import */ var _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37818);
@@ -8092,11 +8092,13 @@ const REWRITTEN = /[$\\]|%[%a-z]/i;
 function isComparable({ flag, isKnown }) {
     return isKnown && /^[a-z][a-z\d-]*$/.test(flag) && !MANAGED_FLAGS.includes(flag) && flag !== 'node-taint';
 }
-function itemsOf(flags) {
-    return flags
-        .flatMap(({ flag, value }) => (flag.endsWith('-arg') ? value : value.split(',')))
-        .map((item) => item.replace(/\b(?:True|False)\b/g, (word) => word.toLowerCase()));
+function normalizeFlags(flags) {
+    return flags.flatMap((each) => {
+        const value = each.value.replace(/\b(?:True|False)\b/g, (word) => word.toLowerCase());
+        return (each.flag.endsWith('-arg') ? [value] : value.split(',')).map((item) => ({ ...each, value: item }));
+    });
 }
+const itemsOf = (flags) => normalizeFlags(flags).map(({ value }) => value);
 function listDifferingFlags(declared, actual, configured) {
     const names = new Set(declared.filter(isComparable).map(({ flag }) => flag));
     return [...names].filter((name) => {
@@ -8119,8 +8121,8 @@ function listDifferingFlags(declared, actual, configured) {
         return found.some((item) => !expected.includes(item));
     });
 }
-function listCriticalChanges(names, one, other) {
-    const differences = (0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .listDifferences */ .bY)((0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .criticalFlagsOf */ .uj)(one), (0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .criticalFlagsOf */ .uj)(other));
+function listCriticalChanges(names, declared, actual) {
+    const differences = (0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .listDifferences */ .bY)((0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .criticalFlagsOf */ .uj)(declared.filter(isComparable)), (0,_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .criticalFlagsOf */ .uj)(actual));
     return differences.filter((each) => names.includes(each.replace(/=.*/, '')));
 }
 
@@ -11647,7 +11649,9 @@ function canRunOneAtATime({ hosts }) {
 }
 function adviseOnSettings(cluster, { isDetectable, critical, awaitsApply }) {
     const shared = (0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/run-your-playbook.md#flags-that-servers-share');
-    const caution = critical.length > 0 ? `All servers must agree on ${(0,_node_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .formatFlags */ .dg)(critical)}, so first read ${shared}. ` : '';
+    const caution = critical.length > 0
+        ? `All servers must agree on ${(0,_node_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .formatFlags */ .dg)(critical)}. Go on only if ${shared} allows that change. `
+        : '';
     const run = isDetectable
         ? `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('restart', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('only-outdated'))} with your playbook as its ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`
         : 'your playbook on one drained node at a time';
@@ -12157,6 +12161,12 @@ const SYNTAX = new Map([
 ]);
 const MAX_REFERENCES = 20;
 const MAX_LENGTH = 20_000;
+const documents = new Map();
+function parseDocument(text) {
+    if (!documents.has(text))
+        documents.set(text, (0,yaml/* parseValue */.$)(text));
+    return documents.get(text);
+}
 class FlagReader {
     #inventory;
     #host;
@@ -12216,7 +12226,8 @@ class FlagReader {
     #expandTag(tag) {
         const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(tag)?.[1] ?? '';
         const [named] = (0,secret_names/* isCredentialName */.hN)(name) ? [] : this.#inventory.valuesOf(this.#host, name);
-        const isFollowed = named?.isConfidential === false && ++this.#references <= MAX_REFERENCES;
+        const isReadable = named?.isConfidential === false && !(named.written instanceof inventory_value/* Vaulted */.CT);
+        const isFollowed = isReadable && ++this.#references <= MAX_REFERENCES;
         const value = isFollowed ? this.#expand(named.written) : this.#inventory.renderPublic(this.#host, tag);
         if (value === undefined)
             return this.#placeholder(tag);
@@ -12247,7 +12258,7 @@ class FlagReader {
     }
     #readDocument(text) {
         const { open = [], plain = [] } = Object.groupBy(text.split('\n'), (line) => ONLY_PLACEHOLDERS.test(line) ? 'open' : 'plain');
-        return [...this.#readMapping((0,yaml/* parseValue */.$)(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
+        return [...this.#readMapping(parseDocument(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
     }
     #readMapping(document) {
         if (document === null)
@@ -20042,12 +20053,18 @@ function planVerification(facts, request, host, record) {
     return refused.length > 0 ? (0,host_plan/* stop */.ds)(refused) : finishHost(facts, request, host, record);
 }
 function finishHost(facts, request, host, record) {
-    const { active, finished, unchanged = [] } = record;
-    const pending = (0,select_hosts/* listPendingNames */.s5)(facts, record).filter((name) => name !== host.name);
-    let updated = { ...record, pending, finished: [...finished, host.name], active: null };
+    const { active } = record;
+    const others = (names = []) => names.filter((name) => name !== host.name);
+    const pending = others((0,select_hosts/* listPendingNames */.s5)(facts, record));
+    let updated = {
+        ...record,
+        pending,
+        finished: [...others(record.finished), host.name],
+        active: null,
+    };
     const keptRunning = active?.host === host.name && !active.hasRestarted && (0,checks/* isUnchanged */._5)(host, active);
-    if (keptRunning)
-        updated = { ...updated, unchanged: [...unchanged, host.name] };
+    if (keptRunning || record.unchanged)
+        updated = { ...updated, unchanged: [...others(record.unchanged), ...(keptRunning ? [host.name] : [])] };
     const why = (0,build_restart/* describeReason */.Gk)(host, request);
     const finish = host.isTakenOut ? [] : (0,node_restart/* finishRestart */.BM)(facts, host);
     return (0,host_plan/* batch */.vA)(host.name, why, ...finish, { action: 'record-maintenance', record: updated });
@@ -20166,7 +20183,7 @@ function planMaintenance(facts, contacted, request) {
         return (0,beginning/* planBeginning */.jf)(facts, contacted, request);
     if ((0,match_record/* retargetsRecord */.X4)(facts, request, record))
         return (0,beginning/* planNewTarget */.L$)(facts, contacted, request, record);
-    if (!hasBegun && (0,match_record/* renewsRecord */.mf)(facts, request, record))
+    if (!hasBegun && (0,match_record/* renewsRecord */.mf)(facts))
         return (0,beginning/* planRenewal */.yT)(facts, request, record);
     return planContinuation(facts, request, record);
 }
@@ -23759,12 +23776,16 @@ function planNewTarget(facts, contacted, request, earlier) {
     return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
 }
 function planRenewal(facts, request, earlier) {
+    const { finished, unchanged = [] } = earlier;
+    const isOtherCommit = request.usesCommand && earlier.commit !== facts.state.intent.head;
+    const hasBegun = ({ name, isCordonedByUs }) => isCordonedByUs || name === earlier.active?.host || finished.includes(name);
     const selected = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .selectHosts */ .sd)(facts, request);
-    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, earlier).filter((host) => !request.onlyOutdated || host.isCordonedByUs || host.name === earlier.active?.host);
-    const queue = [...new Set([...selected, ...unfinished])];
-    const needsRepeat = selected.some(({ name }) => name === earlier.active?.host);
+    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, earlier).filter((host) => !request.onlyOutdated || hasBegun(host));
+    const repeated = isOtherCommit ? facts.hosts.filter(({ name }) => finished.includes(name)) : [];
+    const queue = [...new Set([...selected, ...unfinished, ...repeated])];
+    const needsRepeat = isOtherCommit || selected.some(({ name }) => name === earlier.active?.host);
     const active = earlier.active && { ...earlier.active, failed: earlier.active.failed || needsRepeat };
-    const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, active };
+    const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, finished, unchanged, active };
     const snapshot = earlier.snapshot === null ? (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .planSnapshot */ ._b)(facts, request, queue) : [];
     const why = 'The nodes may need other settings than when the restart began.';
     return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);
@@ -24345,7 +24366,9 @@ function unstartedReleaseNote(facts, host) {
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66619);
 /* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(21809);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32491);
+
 
 
 
@@ -24364,8 +24387,9 @@ function continuesRecord(facts, request, record) {
         return findTarget(facts, request) === record.target;
     return request.usesCommand === record.usesCommand && (!request.onlyOutdated || record.onlyOutdated === true);
 }
-function renewsRecord(facts, request, record) {
-    if (record.target !== null || !continuesRecord(facts, request, record))
+function renewsRecord(facts) {
+    const [request, record] = [facts.state.intent.maintenance, (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)];
+    if (request === undefined || record?.target !== null || !continuesRecord(facts, request, record))
         return false;
     const runsPlaybook = request.allowsUnchanged || Boolean(request.ansibleRun?.playbooks.length);
     return record.onlyOutdated === true || (runsPlaybook && record.commit !== facts.state.intent.head);
@@ -24401,9 +24425,11 @@ function replacesRestart(facts, request, record) {
 /* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
 /* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53268);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2351);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35411);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38758);
+/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2351);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35411);
+
 
 
 
@@ -24415,24 +24441,24 @@ function checkSettingsReadable({ state: { desired } }) {
     if (hosts.some(({ tool }) => tool !== 'collection' && tool !== 'unknown'))
         return [];
     const fix = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnSettings */ .xk)(desired.cluster, { isDetectable: false, critical: [] });
-    const message = `fleet-role cannot read the k3s settings that your playbook gives ${name}, so leave out ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('only-outdated')}. ${fix}`;
+    const message = `fleet-role cannot read the k3s settings that your playbook gives ${name} (see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)('docs/reference/status.md#k3s-settings')}), so leave out ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('only-outdated')}. ${fix}`;
     return [{ code: 'unknown-state', message, hosts: [] }];
 }
 function checkSettingsWritten({ state }, host) {
     const configured = host.service(host.host.role)?.listFlags?.();
-    const missing = configured ? (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listDifferingFlags */ .A)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listComparedFlags */ .jM)(host), configured, configured) : [];
+    const missing = configured ? (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listDifferingFlags */ .A)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .listComparedFlags */ .jM)(host), configured, configured) : [];
     if (missing.length === 0)
         return [];
     const message = `The files on ${host.name} lack the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(missing)}, and a restart alone writes none. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .supplyPlaybook */ .DB)(state.desired.cluster)}`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('needs-command', host, message);
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('needs-command', host, message);
 }
 function checkSettingsArrived({ hosts }) {
     return hosts.flatMap((host) => {
-        const missing = host.wasStarted ? (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listOutdatedFlags */ .iq)(host) : [];
+        const missing = host.wasStarted ? (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .listOutdatedFlags */ .iq)(host) : [];
         if (missing.length === 0)
             return [];
         const message = `k3s on ${host.name} still does not run with the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(missing)}. Make sure that your command writes the setting and restarts k3s, and that no play variable or drop-in overrides it. Then run this again.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('not-verified', host, message);
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('not-verified', host, message);
     });
 }
 
@@ -24830,6 +24856,8 @@ function describeUnfinished(facts, record, request) {
         sentences.push(`${activeHost.name} is cordoned.`);
     else if (active !== null && target !== null)
         sentences.push(`The new release has not been verified on ${active.host}.`);
+    if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)
+        sentences.push('The commit has changed, so a playbook would also run on the finished nodes again.');
     const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findFaultOfHost */ .x6)(facts);
     if (fault !== null)
         sentences.push(fault);
@@ -28333,7 +28361,7 @@ function describeNothingToDo({ request }, { cluster, notes }) {
     if (request.abandons)
         return `Nothing to do: ${cluster.name} has no unfinished maintenance.`;
     if (request.onlyOutdated)
-        return 'Nothing to do: no working node lacks a k3s setting that fleet-role can compare.';
+        return `Nothing to do: ${request.host ? `${request.host} is not` : 'no node is'} known to lack a declared k3s setting.`;
     const skipped = notes.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : []));
     const all = skipped.length === 0 ? 'every node' : `every node except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(skipped)}`;
     return `Nothing to do: ${request.host ?? all} runs the declared k3s version.`;
@@ -30610,17 +30638,15 @@ function withNextRestarts(summary, { mayRestart = [], impact, notes, drift }) {
 /* harmony export */   lh: () => (/* binding */ suggestDryRun),
 /* harmony export */   sQ: () => (/* binding */ comparesNothing)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31891);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79785);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
-/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18218);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81091);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52759);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5423);
-
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
+/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18218);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81091);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52759);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(5423);
 
 
 
@@ -30634,7 +30660,7 @@ const REASONS = [
     explainSkippedDriftCheck,
     explainEncryptedEdit,
     explainUnmanagedHosts,
-    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_7__/* .describeUnfinishedAdoption */ .n5)(plan),
+    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinishedAdoption */ .n5)(plan),
     explainNeedlessRejoin,
     explainVersionChange,
     explainPossibleAdoption,
@@ -30642,7 +30668,7 @@ const REASONS = [
     explainMatchingHosts,
 ];
 function explainNoSteps(report, plan) {
-    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
+    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
 }
 function findReason(report, plan) {
     for (const reason of REASONS) {
@@ -30655,13 +30681,13 @@ function findReason(report, plan) {
 function describeUnchangedClusters(report, plans) {
     if (plans.length === 0)
         return [];
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
     if (!plans.some((plan) => comparesNothing(report, plan)))
         return [`Nothing to do in ${names}.`];
     return [`No hosts were compared, and there is no edit to plan in ${names}.`, suggestDryRun()];
 }
 function comparesNothing(report, plan) {
-    const isOffline = !report.plan.observed && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
+    const isOffline = !report.plan.observed && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
     if (!isOffline || plan.cluster.isEnabled !== true)
         return false;
     if (plan.base !== null && hasUnreadableBase(plan))
@@ -30671,18 +30697,18 @@ function comparesNothing(report, plan) {
     return report.sameInventory || plan.base === null;
 }
 function suggestDryRun() {
-    const dryRun = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('apply', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('dry-run'));
+    const dryRun = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .flagOf */ .iP)('dry-run'));
     return `To see what an apply would change on the hosts, run ${dryRun}.`;
 }
 function explainSkippedDriftCheck(report, { cluster }) {
-    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
+    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
         return null;
     return `Not checked: ${describeNotEnabled(cluster)}.`;
 }
 function explainEncryptedEdit(_report, { cluster }) {
     if (!cluster.warnings.some(({ code }) => code === 'encrypted-edit'))
         return null;
-    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(cluster)}`;
+    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
 }
 function explainUnmanagedHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== false)
@@ -30692,30 +30718,30 @@ function explainUnmanagedHosts(report, plan) {
 function explainVersionChange(report, plan) {
     const { cluster } = plan;
     const changes = cluster.versionChanges ?? [];
-    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(hosts.length, 'host')}`);
+    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(plan, changes, (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(versions), report.plan.observed)}`;
+    return `No role changes. ${describeVersionChanges(plan, changes, (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
 function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis }, changes, versions, isObserved) {
-    if (changes.every(({ to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(to ?? '') === null))
+    if (changes.every(({ to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
-    if (changes.every(({ from, to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
+    if (changes.every(({ from, to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
         const others = settings?.upgradesOnApply && !isObserved && !basis
             ? ' It drains and upgrades any node that runs an older release.'
             : '';
         return `The declared k3s version ${isObserved || basis ? 'is older than the one that runs' : 'goes back'} (${versions}), but an apply downgrades no working node.${others}`;
     }
-    if (!isEnabled || changes.some(({ from }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(from ?? '', _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq)))
+    if (!isEnabled || changes.some(({ from }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(from ?? '', _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
     const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
     if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
         return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
-    return `The k3s version (${versions}) is left to ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')}.`;
+    return `The k3s version (${versions}) is left to ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade')}.`;
 }
 function explainPossibleAdoption({ merge }, { cluster, mayAdopt, basis }) {
     if (!mayAdopt)
@@ -30733,13 +30759,12 @@ function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
 function explainSettingChange(_report, { cluster }) {
     if (!cluster.warnings.some(({ code }) => code === 'setting-change'))
         return null;
-    const owner = (0,_core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_0__/* .toolOf */ .wS)(cluster.hosts[0]).isRerunnable ? 'your playbook' : 'you';
-    return `No role changes. The edited k3s settings are left to ${owner}.`;
+    return 'No role changes. The edited k3s settings need a step after the apply.';
 }
 function explainMatchingHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== true)
         return null;
-    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .isHostNote */ .Di)(note) || /^(?:hosts-headscale|settings-outdated)$/.test(note.code));
+    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .isHostNote */ .Di)(note) || /^(?:hosts-headscale|settings-outdated)$/.test(note.code));
     const exceptions = new Set(notes.flatMap(({ hosts }) => hosts));
     const isConfirmed = (others) => others?.every((name) => exceptions.has(name)) === true;
     const compared = ['role', 'join URL'];
@@ -30747,10 +30772,10 @@ function explainMatchingHosts(report, plan) {
         compared.push('k3s release');
     if (isConfirmed(plan.unconfirmed?.settings))
         compared.push('the k3s settings that could be compared');
-    const matches = `matches the inventory in ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(compared)}`;
+    const matches = `matches the inventory in ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(compared)}`;
     if (exceptions.size === 0)
         return describeNothingToDo(report, plan, `every host ${matches}`);
-    return describeNothingToDo(report, plan, `every host except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)([...exceptions])} ${matches}`, 'No changes:');
+    return describeNothingToDo(report, plan, `every host except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)([...exceptions])} ${matches}`, 'No changes:');
 }
 function explainByEdit(report, plan) {
     const { cluster, base, changes } = plan;
@@ -30760,28 +30785,28 @@ function explainByEdit(report, plan) {
         return describeNothingToDo(report, plan, describeSameInventory(report, plan));
     if (hasUnreadableBase(plan) && (base === null || changes.length === 0)) {
         const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
-        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(cluster)}`;
+        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
     }
     if (base === null)
         return describeNothingToDo(report, plan, 'there is no base commit to compare with');
     if (changes.length > 0)
-        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_7__/* .describePurpose */ .Sn)(plan)} No steps are needed on the hosts.`;
+        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .Sn)(plan)} No steps are needed on the hosts.`;
     return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
 }
 function describeSameInventory({ plan: { inventory, head } }, { base }) {
     const unchanged = `${inventory ?? 'the inventory'} and its variable files have not changed`;
     if (base !== head)
         return unchanged;
-    return `${unchanged} since the last commit (use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
+    return `${unchanged} since the last commit (use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
 }
 function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
-    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describePossibleRestarts */ .F5)(plan).length > 0)
+    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan).length > 0)
         return 'No role changes.';
     if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.lacksPrerequisite)
         return `Otherwise there is nothing to do: ${why}.`;
     if (comparesNothing(report, plan))
-        return `No hosts were compared, and ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(plan.cluster)}`;
-    return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(plan.cluster)}`;
+        return `No hosts were compared, and ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
+    return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
 }
 function describeNotEnabled({ name }) {
     return `fleet_role_enabled is not true, so fleet-role does not manage ${name}`;
@@ -46603,6 +46628,8 @@ function serversLacking(name, { hosts, servers: { length } }, inventory) {
     });
 }
 
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/core/fleet/compare-flags.js
 var compare_flags = __webpack_require__(3969);
 // EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
@@ -46616,14 +46643,18 @@ var advice = __webpack_require__(67322);
 
 
 
-const UNREAD_SETTINGS = new RegExp(String.raw `^(?:k3s_\w*(?:config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${variables/* PREFIX */.H3}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`);
+
+const UNREAD_SETTINGS = new RegExp(String.raw `^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${variables/* PREFIX */.H3}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`);
+const OF_OTHER_ROLE = { server: /agent|worker/, agent: /server|master|etcd/ };
 function settingEdits(edit) {
     const edits = edit.kept.flatMap((pair) => (pair.old.role === pair.host.role ? compareSettings(edit, pair) : []));
     if (edits[0] === undefined)
         return [];
     const hosts = edits.map(({ host }) => host);
     const variables = [...new Set(edits.flatMap((each) => each.variables))];
-    const sentences = [`An apply does not write the edit of ${(0,lists/* formatList */.ki)(variables)} to ${(0,lists/* formatList */.ki)(hosts)}.`];
+    const sentences = [
+        `The edit of ${(0,lists/* formatList */.ki)(variables)} changes the k3s settings of ${(0,lists/* formatList */.ki)(hosts)}, which an apply does not write.`,
+    ];
     if (edits.some(({ changesTaint }) => changesTaint))
         sentences.push('A restart does not change the taints of a Node either, so make that change with kubectl taint too.');
     if (edits.some(({ removesLabel }) => removesLabel))
@@ -46635,16 +46666,15 @@ function settingEdits(edit) {
     return [{ code: 'setting-change', message: sentences.join(' '), file, line, hosts }];
 }
 function compareSettings(edit, { old, host }) {
-    const before = old.provisioning.settingsAs(host.role).flags;
-    const after = host.provisioning.settingsAs(host.role).flags;
+    const before = (0,compare_flags/* normalizeFlags */.vS)(old.provisioning.settingsAs(host.role).flags);
+    const after = (0,compare_flags/* normalizeFlags */.vS)(host.provisioning.settingsAs(host.role).flags);
     const removed = before.filter((each) => !(0,node_flags/* hasFlag */.Lt)(after, each));
     const changed = [...after.filter((each) => !(0,node_flags/* hasFlag */.Lt)(before, each)), ...removed].filter(({ flag }) => !compare_flags/* MANAGED_FLAGS */.mp.includes(flag));
     const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
     const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
-    const textOf = (inventory, owner, name) => JSON.stringify(inventory.valuesOf(owner, name)[0]?.written ?? null);
-    const unread = names
-        .filter((name) => UNREAD_SETTINGS.test(name) || inTemplates.includes(name))
-        .filter((name) => textOf(edit.baseInventory, old.name, name) !== textOf(edit.inventory, host.name, name));
+    const isEdited = (name) => !(0,external_node_util_.isDeepStrictEqual)(edit.baseInventory.valuesOf(old.name, name)[0]?.written, edit.inventory.valuesOf(host.name, name)[0]?.written);
+    const isUnread = (name) => UNREAD_SETTINGS.test(name) && !OF_OTHER_ROLE[host.role].test(name);
+    const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
     const variables = [...changed.map(({ variable }) => variable), ...unread];
     if (variables.length === 0)
         return [];
@@ -46654,7 +46684,7 @@ function compareSettings(edit, { old, host }) {
             host: host.name,
             variables,
             isDetectable: (0,compare_flags/* listDifferingFlags */.A)(after, before, []).length > 0,
-            critical: host.role === 'server' ? (0,compare_flags/* listCriticalChanges */.vx)(flags, before, after) : [],
+            critical: host.role === 'server' ? (0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)) : [],
             changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
             removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),
         },
@@ -51191,13 +51221,9 @@ async function restart(request) {
     });
 }
 function omitFinishedClusters(assessments) {
-    const records = assessments.map((assessment) => (0,maintenance_progress/* currentMaintenance */.hy)((0,assess/* factsOf */.xS)(assessment)));
-    const isRenewed = assessments.some((assessment, index) => {
-        const [request, record] = [assessment.intent.maintenance, records[index]];
-        return request && record && (0,match_record/* renewsRecord */.mf)((0,assess/* factsOf */.xS)(assessment), request, record);
-    });
-    if (isRenewed)
+    if (assessments.map(assess/* factsOf */.xS).some(match_record/* renewsRecord */.mf))
         return assessments;
+    const records = assessments.map((assessment) => (0,maintenance_progress/* currentMaintenance */.hy)((0,assess/* factsOf */.xS)(assessment)));
     return assessments.filter(({ input }, index) => {
         if (records[index])
             return true;
@@ -52551,7 +52577,7 @@ function needsLeader(facts, record) {
     const endsWithUpgrade = ['proposal', 'change'].includes(command_properties/* COMMANDS */.Lo[intent.mode].report) && (0,after_apply/* isUpgradeDue */.nc)(facts);
     const coversAllHosts = intent.maintenance?.host === null || endsWithUpgrade;
     const stored = record?.maintenance;
-    const hasBegun = stored !== undefined && !(0,match_record/* retargetsRecord */.X4)(facts, stored, stored);
+    const hasBegun = stored !== undefined && !(0,match_record/* retargetsRecord */.X4)(facts, stored, stored) && !(0,match_record/* renewsRecord */.mf)(facts);
     return coversAllHosts && !hasBegun && facts.members.apiServers.length > 1;
 }
 async function findLeader(servers, { hosts }) {

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, scheduleEvent } from '../helpers/events.js';
 import { guideRecipeInputs } from '../helpers/playbooks.js';
+import { nodeStates } from './api-writer.js';
 import { instances, restartedSince } from './host-state.js';
 import type { ManagedFleet } from './managed-fleet.js';
 import { describeRun, expectRefusal, expectResult, stepsOf } from './scenario.js';
@@ -41,6 +42,9 @@ export async function expectSettingToArrive(managed: ManagedFleet, agents: reado
     managed.run(plainEvent('workflow_dispatch', await head()), { inputs: { ...recipe, command }, env });
   // The owner has given one agent a further value by hand.
   await fleet.machine(agents[0]).run(`mkdir -p ${DROP_IN}; echo 'kubelet-arg+: [event-qps=9]' >${DROP_IN}/own.yaml`);
+  const [{ version }] = await nodeStates(fleet);
+  await managed.addFile('inventory/group_vars/k3s_cluster.yml', `k3s_version: ${version}\n`);
+  expectResult(await managed.dispatch({}), 'unchanged');
   const before = await instances(fleet, 'k3s-ansible');
 
   const proposal = await managed.propose(async () => {

@@ -63,9 +63,9 @@ export function listDifferingFlags(
 /** Those of the flags in `names` that all servers must share, and that differ in effect between the two lists. */
 export function listCriticalChanges(
   names: readonly string[],
-  one: readonly Flag[],
-  other: readonly Flag[],
+  declared: readonly DeclaredFlag[],
+  actual: readonly Flag[],
 ): readonly string[] {
-  const differences = listDifferences(criticalFlagsOf(one), criticalFlagsOf(other));
+  const differences = listDifferences(criticalFlagsOf(declared.filter(isComparable)), criticalFlagsOf(actual));
   return differences.filter((each) => names.includes(each.replace(/=.*/, '')));
 }

@@ -57,6 +57,16 @@ test('a correction reaches the failed node first, and then the one that had fini
   expect((await restart()).hosts).toEqual(minis(5, 4));
 });
 
+test('a flag that is removed after a failure also leaves the node that had finished, even in a second attempt', async () => {
+  const { session, set, restart } = await settingsOwner();
+  await set('agent', PODS);
+  await restart({ breaks: 'mini5', exitCode: 1 });
+  await set('agent', '');
+  expect((await restart({ ...failing('drain', 'mini4'), exitCode: 1 })).hosts).toEqual(['mini5']);
+  expect((await restart()).hosts).toEqual(['mini4']);
+  expect(session.state.nodes.mini4.args).not.toContain('--kubelet-arg');
+});
+
 test('a continued run leaves out the nodes whose edit was reverted, unless it is for every node', async () => {
   for (const [args, expected] of [
     [undefined, minis(4, 5)],
@@ -82,7 +92,7 @@ test.each([
   expect((await restart({ args, exitCode: 1 })).hosts).toEqual([]);
   operator.happen(reconnect, 'mini4');
   await set('server', '--disable traefik');
-  expect((await restart({ exitCode: 1 })).screen).toContain('It began without --only-outdated.');
+  expect((await restart({ exitCode: 1 })).screen).toMatch(/The commit has changed.* It began without --only-outdated/);
   expect((await restart({ args })).hosts.toSorted()).toEqual(minis(1, 2, 3, 4, 5));
 });
 

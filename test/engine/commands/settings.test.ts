@@ -6,14 +6,14 @@ test('a setting is reported from its pull request until the form has brought it'
   const { on, session, set, standIn } = await settingsOwner();
   const { plan, apply } = await set('agent', '--kubelet-arg max-pods=200');
   for (const job of [plan, apply]) {
-    expect(job.check.title).toBe('No role changes. The edited k3s settings are left to your playbook.');
-    expect(textOf(job)).toMatch(/extra_agent_args to mini4 and mini5.*mode: restart, only-outdated: true/);
+    expect(job.check.title).toBe('No role changes. The edited k3s settings need a step after the apply.');
+    expect(textOf(job)).toMatch(/extra_agent_args .* of mini4 and mini5.*mode: restart, only-outdated: true/);
   }
 
   const night = await on.nightly();
   expect([isGreen(night), on.github.issues]).toMatchObject([true, [{ state: 'open' }]]);
   for (const text of [textOf(night), await session.run('status')]) {
-    expect(text).toMatch(/mini4 and mini5 does not run with the\s+declared\s+--kubelet-arg/);
+    expect(text).toMatch(/mini4 and mini5 differs from the inventory in\s+--kubelet-arg/);
     expect(text).not.toMatch(/max-pods|every host matches/);
   }
 

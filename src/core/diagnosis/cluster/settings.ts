@@ -11,8 +11,10 @@ import { type ClusterFinding, finding } from '../finding.js';
 export function findOutdatedSettings(facts: Facts): readonly ClusterFinding[] {
   const outdated = facts.hosts.filter(hasOutdatedSettings);
   if (outdated.length === 0) return [];
-  const hosts = namesOf(outdated);
-  const cause = `k3s on ${formatList(hosts)} does not run with the declared ${formatFlags(outdated.flatMap(listOutdatedFlags))}.`;
+  const causes = [...Map.groupBy(outdated, ({ desiredRole }) => desiredRole).values()].map(
+    (group) =>
+      `k3s on ${formatList(namesOf(group))} differs from the inventory in ${formatFlags(group.flatMap(listOutdatedFlags))}.`,
+  );
   const critical = outdated
     .filter(({ desiredRole }) => desiredRole === 'server')
     .flatMap((host) => listCriticalChanges(listOutdatedFlags(host), listComparedFlags(host), host.node?.flags ?? []));
@@ -21,5 +23,5 @@ export function findOutdatedSettings(facts: Facts): readonly ClusterFinding[] {
   const fix = unfinished
     ? `First finish the ${unfinished}.`
     : adviseOnSettings(facts.state.desired.cluster, { isDetectable: true, critical });
-  return [{ ...finding(cause, fix), hosts }];
+  return [{ ...finding(causes.join(' '), fix), hosts: namesOf(outdated) }];
 }

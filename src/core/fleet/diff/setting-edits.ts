@@ -1,10 +1,16 @@
 // Only the provisioning tool writes k3s's settings to a host. An edit of one therefore needs no step, but the report must
 // not say that there is nothing to do.
 
-import type { Inventory } from '#core/inventory/inventory.js';
+import { isDeepStrictEqual } from 'node:util';
 import type { Warning } from '#core/messages/problem.js';
 import { formatList } from '#core/text/lists.js';
-import { listCriticalChanges, listDifferingFlags, MANAGED_FLAGS, normalizeFlags } from '../compare-flags.js';
+import {
+  isComparable,
+  listCriticalChanges,
+  listDifferingFlags,
+  MANAGED_FLAGS,
+  normalizeFlags,
+} from '../compare-flags.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { hasFlag, replaces } from '../node-flags.js';
 import { adviseOnSettings } from '../tools/advice.js';
@@ -15,6 +21,8 @@ import type { Edit } from './edit.js';
 const UNREAD_SETTINGS = new RegExp(
   String.raw`^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${PREFIX}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`,
 );
+
+const OF_OTHER_ROLE = { server: /agent|worker/, agent: /server|master|etcd/ };
 
 interface SettingEdit {
   readonly host: string;
@@ -32,7 +40,9 @@ export function settingEdits(edit: Edit): readonly Warning[] {
   if (edits[0] === undefined) return [];
   const hosts = edits.map(({ host }) => host);
   const variables = [...new Set(edits.flatMap((each) => each.variables))];
-  const sentences = [`An apply does not write the edit of ${formatList(variables)} to ${formatList(hosts)}.`];
+  const sentences = [
+    `The edit of ${formatList(variables)} changes the k3s settings of ${formatList(hosts)}, which an apply does not write.`,
+  ];
   if (edits.some(({ changesTaint }) => changesTaint))
     sentences.push(
       'A restart does not change the taints of a Node either, so make that change with kubectl taint too.',
@@ -56,11 +66,13 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   // The text of a template that only Ansible can evaluate stays the same when a variable in it is edited.
   const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
   const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
-  const textOf = (inventory: Inventory, owner: string, name: string): string =>
-    JSON.stringify(inventory.valuesOf(owner, name)[0]?.written ?? null);
-  const unread = names
-    .filter((name) => UNREAD_SETTINGS.test(name) || inTemplates.includes(name))
-    .filter((name) => textOf(edit.baseInventory, old.name, name) !== textOf(edit.inventory, host.name, name));
+  const isEdited = (name: string): boolean =>
+    !isDeepStrictEqual(
+      edit.baseInventory.valuesOf(old.name, name)[0]?.written,
+      edit.inventory.valuesOf(host.name, name)[0]?.written,
+    );
+  const isUnread = (name: string): boolean => UNREAD_SETTINGS.test(name) && !OF_OTHER_ROLE[host.role].test(name);
+  const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
   const variables = [...changed.map(({ variable }) => variable), ...unread];
   if (variables.length === 0) return [];
   const flags = changed.map(({ flag }) => flag);
@@ -69,7 +81,7 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
       host: host.name,
       variables,
       isDetectable: listDifferingFlags(after, before, []).length > 0,
-      critical: host.role === 'server' ? listCriticalChanges(flags, before, after) : [],
+      critical: host.role === 'server' ? listCriticalChanges(flags, after, before.filter(isComparable)) : [],
       changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
     },

@@ -74,7 +74,9 @@ interface SettingChange {
 export function adviseOnSettings(cluster: Cluster, { isDetectable, critical, awaitsApply }: SettingChange): string {
   const shared = manualLink('docs/guide/run-your-playbook.md#flags-that-servers-share');
   const caution =
-    critical.length > 0 ? `All servers must agree on ${formatFlags(critical)}, so first read ${shared}. ` : '';
+    critical.length > 0
+      ? `All servers must agree on ${formatFlags(critical)}. Go on only if ${shared} allows that change. `
+      : '';
   const run = isDetectable
     ? `${commandFor('restart', flagOf('only-outdated'))} with your playbook as its ${bareOption('command')}`
     : 'your playbook on one drained node at a time';

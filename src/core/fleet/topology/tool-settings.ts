@@ -5,7 +5,7 @@
 // part keeps its text, so the same template in both roles is no difference between them.
 
 import { type Inventory, isOwn, type Variable } from '#core/inventory/inventory.js';
-import { isValueMap, type Value } from '#core/inventory/value.js';
+import { isValueMap, type Value, Vaulted } from '#core/inventory/value.js';
 import { parseValue } from '#core/inventory/yaml.js';
 import { isCredentialName } from '#core/text/secret-names.js';
 import type { Role, ToolName } from '../fleet.js';
@@ -63,6 +63,14 @@ const SYNTAX = new Map([
 /** These bound the work on circular and exponential templates. */
 const MAX_REFERENCES = 20;
 const MAX_LENGTH = 20_000;
+
+/** The hosts of a group mostly share one document, and parsing it for each of 1,000 hosts would slow every plan down. */
+const documents = new Map<string, Value | undefined>();
+
+function parseDocument(text: string): Value | undefined {
+  if (!documents.has(text)) documents.set(text, parseValue(text));
+  return documents.get(text);
+}
 
 /**
  * Reads one assignment for one host. It replaces each unknown part with a placeholder, parses the result as arguments
@@ -129,7 +137,8 @@ class FlagReader {
   #expandTag(tag: string): string {
     const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(tag)?.[1] ?? '';
     const [named] = isCredentialName(name) ? [] : this.#inventory.valuesOf(this.#host, name);
-    const isFollowed = named?.isConfidential === false && ++this.#references <= MAX_REFERENCES;
+    const isReadable = named?.isConfidential === false && !(named.written instanceof Vaulted);
+    const isFollowed = isReadable && ++this.#references <= MAX_REFERENCES;
     const value = isFollowed ? this.#expand(named.written) : this.#inventory.renderPublic(this.#host, tag);
     if (value === undefined) return this.#placeholder(tag);
     return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value ?? '');
@@ -168,7 +177,7 @@ class FlagReader {
     const { open = [], plain = [] } = Object.groupBy(text.split('\n'), (line) =>
       ONLY_PLACEHOLDERS.test(line) ? 'open' : 'plain',
     );
-    return [...this.#readMapping(parseValue(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
+    return [...this.#readMapping(parseDocument(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
   }
 
   #readMapping(document: Value | undefined): readonly DeclaredFlag[] {

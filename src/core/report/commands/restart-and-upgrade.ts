@@ -60,7 +60,8 @@ function describeRefused(report: RunReport, goal: MaintenanceGoal, plan: Cluster
 
 function describeNothingToDo({ request }: MaintenanceGoal, { cluster, notes }: ClusterPlan): string {
   if (request.abandons) return `Nothing to do: ${cluster.name} has no unfinished maintenance.`;
-  if (request.onlyOutdated) return 'Nothing to do: no working node lacks a k3s setting that fleet-role can compare.';
+  if (request.onlyOutdated)
+    return `Nothing to do: ${request.host ? `${request.host} is not` : 'no node is'} known to lack a declared k3s setting.`;
   const skipped = notes.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : []));
   const all = skipped.length === 0 ? 'every node' : `every node except ${formatList(skipped)}`;
   return `Nothing to do: ${request.host ?? all} runs the declared k3s version.`;

@@ -3,7 +3,6 @@
 
 import type { Cluster, VersionChange } from '#core/fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED, parseK3sVersion } from '#core/fleet/k3s-version.js';
-import { toolOf } from '#core/fleet/tools/tools.js';
 import { commandFor, flagOf, optionValue } from '#core/messages/option-names.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
@@ -145,8 +144,7 @@ function explainNeedlessRejoin(_report: RunReport, { healthyRejoinTarget }: Clus
 
 function explainSettingChange(_report: RunReport, { cluster }: ClusterPlan): string | null {
   if (!cluster.warnings.some(({ code }) => code === 'setting-change')) return null;
-  const owner = toolOf(cluster.hosts[0]).isRerunnable ? 'your playbook' : 'you';
-  return `No role changes. The edited k3s settings are left to ${owner}.`;
+  return 'No role changes. The edited k3s settings need a step after the apply.';
 }
 
 /** It names what was compared, because the inventory declares much that fleet-role cannot see on the hosts. */

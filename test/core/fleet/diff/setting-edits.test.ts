@@ -1,4 +1,8 @@
 import { expect, test } from 'vitest';
+import { checkEdit } from '#core/fleet/diff/check-edit.js';
+import { readFleet } from '#core/fleet/read-fleet.js';
+import { commitOf, NO_INPUTS } from '../../../helpers/commit-files.js';
+import { encrypted } from '../../../helpers/playbooks.js';
 import { toolEdit } from '../../../helpers/tool-edit.js';
 
 function warningOf(tool, before, after, roles = 'sssaa') {
@@ -22,6 +26,7 @@ test.each([
   ['a variable in a flag', ofAgents('-v {{ v }}', { v: 1 }), ofAgents('-v {{ v }}', { v: 2 }), AGENTS, ONLY_OUTDATED],
   ['a removed flag', ofAgents('--debug'), {}, AGENTS, EVERY_NODE],
   ['a new secret', ofServers('--agent-token zebra1'), ofServers('--agent-token zebra2'), SERVERS, EVERY_NODE],
+  ['an unread variable of a role', {}, { all: { k3s_server_args: '--debug' } }, SERVERS, EVERY_NODE],
   ['registries', {}, { all: { registries_config_yaml: 'mirrors: {}' } }, [...SERVERS, ...AGENTS], EVERY_NODE],
   [
     'a variable in a template that needs Ansible',
@@ -50,7 +55,7 @@ test.each([
   [{}, ofAgents('--node-taint gpu=true:NoSchedule'), /kubectl taint/],
   [ofAgents('--node-label a=1,b=2'), ofAgents('--node-label a=1'), /kubectl label/],
   [{}, ofServers('--disable servicelb'), /All servers must agree on --disable=servicelb/],
-  [{}, ofServers('--cluster-cidr 10.52.0.0/16'), /All servers must agree on --cluster-cidr,/],
+  [{}, ofServers('--cluster-cidr 10.52.0.0/16'), /All servers must agree on --cluster-cidr\./],
 ])('the edit from %j to %j needs more than a restart', (before, after, caution) => {
   expect(warningOf('k3s-ansible', before, after).message).toMatch(caution);
 });
@@ -63,4 +68,15 @@ test.each([
   ['a role change', ofAgents('--debug'), ofAgents('--debug'), 'ssasa'],
 ])('%s is no edit of a setting', (_, before, after, roles) => {
   expect(warningOf('k3s-ansible', before, after, roles)).toBeUndefined();
+});
+
+test('a new value of an inline Vault variable is an edit, although it cannot be read', async () => {
+  const files = (key: string) => ({
+    'hosts.ini': '[server]\nn1\n[agent]\nn2\n',
+    'group_vars/all.yml': `extra_server_args: --etcd-s3-secret-key {{ s3 }}\ns3: !vault |\n${encrypted(key).replace(/^/gm, '  ')}`,
+  });
+  const [base, head] = await Promise.all(['a', 'b'].map((key) => readFleet(commitOf(files(key)), NO_INPUTS, null)));
+  expect(checkEdit(head, base, []).clusters[0].warnings).toContainEqual(
+    expect.objectContaining({ code: 'setting-change', hosts: ['n1'] }),
+  );
 });

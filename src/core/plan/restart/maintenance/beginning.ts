@@ -132,17 +132,24 @@ export function planNewTarget(
   return runSteps(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
 }
 
-/** Gives every selected node a turn, even one that has had it. A node whose restart has begun keeps its place. */
+/**
+ * Selects the nodes of an unfinished restart again. A node that has finished in another commit gets another turn even if
+ * it is not outdated, because it may have got a flag that has been removed since. It stays among the finished nodes too,
+ * which keeps that turn if the run stops again.
+ */
 export function planRenewal(facts: Facts, request: MaintenanceRequest, earlier: MaintenanceRecord): NextSteps {
+  const { finished, unchanged = [] } = earlier;
+  const isOtherCommit = request.usesCommand && earlier.commit !== facts.state.intent.head;
+  const hasBegun = ({ name, isCordonedByUs }: HostFacts): boolean =>
+    isCordonedByUs || name === earlier.active?.host || finished.includes(name);
   const selected = selectHosts(facts, request);
-  const unfinished = listUnfinishedHosts(facts, earlier).filter(
-    (host) => !request.onlyOutdated || host.isCordonedByUs || host.name === earlier.active?.host,
-  );
-  const queue = [...new Set([...selected, ...unfinished])];
+  const unfinished = listUnfinishedHosts(facts, earlier).filter((host) => !request.onlyOutdated || hasBegun(host));
+  const repeated = isOtherCommit ? facts.hosts.filter(({ name }) => finished.includes(name)) : [];
+  const queue = [...new Set([...selected, ...unfinished, ...repeated])];
   // An attempt that has succeeded would otherwise only be verified.
-  const needsRepeat = selected.some(({ name }) => name === earlier.active?.host);
+  const needsRepeat = isOtherCommit || selected.some(({ name }) => name === earlier.active?.host);
   const active = earlier.active && { ...earlier.active, failed: earlier.active.failed || needsRepeat };
-  const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, active };
+  const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, finished, unchanged, active };
   const snapshot = earlier.snapshot === null ? planSnapshot(facts, request, queue) : [];
   const why = 'The nodes may need other settings than when the restart began.';
   return runSteps([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);

@@ -133,11 +133,18 @@ function planVerification(
 
 /** Uncordons the node, waits for its workloads and records it as finished. */
 function finishHost(facts: Facts, request: MaintenanceRequest, host: HostFacts, record: MaintenanceRecord): NextSteps {
-  const { active, finished, unchanged = [] } = record;
-  const pending = listPendingNames(facts, record).filter((name) => name !== host.name);
-  let updated: MaintenanceRecord = { ...record, pending, finished: [...finished, host.name], active: null };
+  const { active } = record;
+  const others = (names: readonly string[] = []): readonly string[] => names.filter((name) => name !== host.name);
+  const pending = others(listPendingNames(facts, record));
+  let updated: MaintenanceRecord = {
+    ...record,
+    pending,
+    finished: [...others(record.finished), host.name],
+    active: null,
+  };
   const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
-  if (keptRunning) updated = { ...updated, unchanged: [...unchanged, host.name] };
+  if (keptRunning || record.unchanged)
+    updated = { ...updated, unchanged: [...others(record.unchanged), ...(keptRunning ? [host.name] : [])] };
   const why = describeReason(host, request);
   // A playbook may have upgraded a node that is taken out. Only `uncordon` returns such a node to service.
   const finish = host.isTakenOut ? [] : finishRestart(facts, host);

@@ -1,6 +1,7 @@
 import { listDifferingFlags } from '#core/fleet/compare-flags.js';
 import { formatFlags } from '#core/fleet/node-flags.js';
 import { adviseOnSettings, supplyPlaybook } from '#core/fleet/tools/advice.js';
+import { manualLink } from '#core/messages/manual.js';
 import { bareOption } from '#core/messages/option-names.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import type { Facts } from '#core/state/facts.js';
@@ -15,7 +16,7 @@ export function checkSettingsReadable({ state: { desired } }: Facts): readonly R
   const { name, hosts } = desired.cluster;
   if (hosts.some(({ tool }) => tool !== 'collection' && tool !== 'unknown')) return [];
   const fix = adviseOnSettings(desired.cluster, { isDetectable: false, critical: [] });
-  const message = `fleet-role cannot read the k3s settings that your playbook gives ${name}, so leave out ${bareOption('only-outdated')}. ${fix}`;
+  const message = `fleet-role cannot read the k3s settings that your playbook gives ${name} (see ${manualLink('docs/reference/status.md#k3s-settings')}), so leave out ${bareOption('only-outdated')}. ${fix}`;
   return [{ code: 'unknown-state', message, hosts: [] }];
 }
 

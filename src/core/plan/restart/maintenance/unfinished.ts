@@ -95,6 +95,8 @@ export function describeUnfinished(
   if (activeHost?.isCordonedByUs) sentences.push(`${activeHost.name} is cordoned.`);
   else if (active !== null && target !== null)
     sentences.push(`The new release has not been verified on ${active.host}.`);
+  if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)
+    sentences.push('The commit has changed, so a playbook would also run on the finished nodes again.');
   const fault = findFaultOfHost(facts);
   if (fault !== null) sentences.push(fault);
   const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';

@@ -37,3 +37,10 @@ test.each(seeds)('seed %i has no violation', { timeout: 120_000 }, async (seed) 
 test('a server whose join has failed gets a newer minor release only after a snapshot', async () => {
   expect((await playSeed(13000799, false))?.violations).toBeUndefined();
 });
+
+test.each([
+  ['two minor releases ahead of the servers', 273],
+  ['ahead of a cluster that is not adopted yet', 435],
+])('the advice for an agent that is %s works', async (_, seed) => {
+  expect((await playSeed(seed, false))?.violations).toBeUndefined();
+});

@@ -9,6 +9,7 @@ import {
 import { adviseOnOldVersion, spellForInventory } from '#core/fleet/tools/advice.js';
 import { adviseManualRestart, explainManualRestart } from '#core/fleet/tools/collection-headscale.js';
 import { commandFor } from '#core/messages/option-names.js';
+import { APPLY } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
@@ -62,12 +63,19 @@ export function findAgentsAhead(facts: Facts): readonly ClusterFinding[] {
   return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
     const cause = `Kubernetes does not support an agent that is newer than a server, but ${listOf(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
     const [hosts, upgrade] = [namesOf(group), { kind: 'maintenance', mode: 'upgrade' } as const];
-    if (facts.hosts.some((host) => host.hasServer && isNewerMinor(host.declaredVersion, host.nodeVersion)))
-      return { ...finding(cause, 'To upgrade the servers, run:', upgrade), hosts };
+    // No upgrade begins before the adoption.
+    const adoption = facts.isKnownUnadopted ? [APPLY] : [];
+    // The servers cannot skip a minor release, and the upgrade to one in between would have to downgrade the agent.
+    const isWithinReach = minorReleaseOf(version) === (minorReleaseOf(oldest) ?? 0) + 1;
+    if (
+      isWithinReach &&
+      facts.hosts.some((host) => host.hasServer && isNewerMinor(host.declaredVersion, host.nodeVersion))
+    )
+      return { ...finding(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
     const other = group.find((host) => minorReleaseOf(targetVersionOf(host)) !== minorReleaseOf(oldest));
     const edit = other ? `declare ${spellForInventory(other.host, oldest)} for ${listOf(group)}, and ` : '';
     const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
-    return { ...finding(cause, `To downgrade, ${edit}run:`, ...downgrades), hosts };
+    return { ...finding(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
   });
 }
 

@@ -4726,18 +4726,20 @@ function describeUnknownNodes(names) {
 /* harmony export */   $: () => (/* binding */ findAgentsAhead),
 /* harmony export */   U: () => (/* binding */ findVersionDifferences)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
 /* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37955);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(21809);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74053);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35498);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38668);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(21809);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38668);
+
 
 
 
@@ -4751,66 +4753,69 @@ function describeUnknownNodes(names) {
 
 
 function findVersionDifferences(facts, versions) {
-    if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts)?.target)
+    if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.target)
         return [];
-    const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host) && !isAhead(facts, host));
+    const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeferred */ .uF)(facts, host) && !isAhead(facts, host));
     const differences = hosts.flatMap((host) => {
         const declared = host.host.k3sVersion;
         const running = host.node?.version ?? versions?.get(host.name);
-        if (!declared || !running || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(declared.text, running))
+        if (!declared || !running || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .versionsDiffer */ .Oi)(declared.text, running))
             return [];
         return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
     });
     return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
         const group = entries.map(({ host }) => host);
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group) };
     });
 }
-const findOldestServerVersion = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_11__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__/* .serverVersions */ .H)(facts).values()));
+const findOldestServerVersion = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values()));
 function isAhead(facts, host) {
     const isAgent = host.isUp('agent') && !host.entry.leaving;
-    return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
+    return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
 }
 function findAgentsAhead(facts) {
     const oldest = findOldestServerVersion(facts);
     const agents = facts.hosts.filter((host) => isAhead(facts, host));
     return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
-        const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
-        const [hosts, upgrade] = [(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group), { kind: 'maintenance', mode: 'upgrade' }];
-        if (facts.hosts.some((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isNewerMinor */ .jO)(host.declaredVersion, host.nodeVersion)))
-            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', upgrade), hosts };
-        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(oldest));
-        const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}, and ` : '';
+        const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
+        const [hosts, upgrade] = [(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group), { kind: 'maintenance', mode: 'upgrade' }];
+        const adoption = facts.isKnownUnadopted ? [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ] : [];
+        const isWithinReach = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(version) === ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(oldest) ?? 0) + 1;
+        if (isWithinReach &&
+            facts.hosts.some((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isNewerMinor */ .jO)(host.declaredVersion, host.nodeVersion)))
+            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
+        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(oldest));
+        const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}, and ` : '';
         const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...downgrades), hosts };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
     });
 }
 function describeFix(facts, hosts) {
-    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeFaults */ .VH)(facts, host));
+    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeFaults */ .VH)(facts, host));
     const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
-    if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsHaltedRelease */ .CJ)(facts, hosts))
-        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+    if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsHaltedRelease */ .CJ)(facts, hosts))
+        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     if (isDowngrade)
-        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngradeOf */ .zF)(hosts)}`;
-    const tooOld = hosts.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(host.nodeVersion, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
+        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+    const tooOld = hosts.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(host.nodeVersion, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (faults[0] !== undefined)
         return faults[0].message;
     const issue = hosts
         .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeIssues */ ._L)(facts, host))
+        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeIssues */ ._L)(facts, host))
         .find(({ isInferred }) => !isInferred);
     if (issue !== undefined)
         return `${issue.cause} ${issue.fix}`;
-    const manual = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findManualUpgrade */ .AH)(facts);
+    const manual = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findManualUpgrade */ .AH)(facts);
     if (manual !== undefined)
         return `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .explainManualRestart */ .Hb)(manual)} ${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseManualRestart */ .Uo)('upgrade')}`;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
         const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
         return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
     }
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts))
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .upgradesOnApply */ .$c)(facts))
         return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
     return `Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
@@ -12161,12 +12166,6 @@ const SYNTAX = new Map([
 ]);
 const MAX_REFERENCES = 20;
 const MAX_LENGTH = 20_000;
-const documents = new Map();
-function parseDocument(text) {
-    if (!documents.has(text))
-        documents.set(text, (0,yaml/* parseValue */.$)(text));
-    return documents.get(text);
-}
 class FlagReader {
     #inventory;
     #host;
@@ -12258,7 +12257,7 @@ class FlagReader {
     }
     #readDocument(text) {
         const { open = [], plain = [] } = Object.groupBy(text.split('\n'), (line) => ONLY_PLACEHOLDERS.test(line) ? 'open' : 'plain');
-        return [...this.#readMapping(parseDocument(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
+        return [...this.#readMapping((0,yaml/* parseValue */.$)(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
     }
     #readMapping(document) {
         if (document === null)
@@ -46628,8 +46627,6 @@ function serversLacking(name, { hosts, servers: { length } }, inventory) {
     });
 }
 
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/core/fleet/compare-flags.js
 var compare_flags = __webpack_require__(3969);
 // EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
@@ -46672,7 +46669,8 @@ function compareSettings(edit, { old, host }) {
     const changed = [...after.filter((each) => !(0,node_flags/* hasFlag */.Lt)(before, each)), ...removed].filter(({ flag }) => !compare_flags/* MANAGED_FLAGS */.mp.includes(flag));
     const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
     const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
-    const isEdited = (name) => !(0,external_node_util_.isDeepStrictEqual)(edit.baseInventory.valuesOf(old.name, name)[0]?.written, edit.inventory.valuesOf(host.name, name)[0]?.written);
+    const isEdited = (name) => textOf(edit.baseInventory.valuesOf(old.name, name)[0]?.written) !==
+        textOf(edit.inventory.valuesOf(host.name, name)[0]?.written);
     const isUnread = (name) => UNREAD_SETTINGS.test(name) && !OF_OTHER_ROLE[host.role].test(name);
     const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
     const variables = [...changed.map(({ variable }) => variable), ...unread];
@@ -46689,6 +46687,9 @@ function compareSettings(edit, { old, host }) {
             removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),
         },
     ];
+}
+function textOf(written = null) {
+    return written instanceof inventory_value/* Vaulted */.CT ? written.envelope : JSON.stringify(written);
 }
 
 // EXTERNAL MODULE: ./lib/core/fleet/diff/version-edits.js

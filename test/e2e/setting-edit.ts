@@ -16,6 +16,7 @@ const PLAYBOOK = `- hosts: agent
   tasks:
     - name: Configure and restart k3s
       ansible.builtin.raw: >-
+        mkdir -p /etc/rancher/k3s &&
         echo {{ agent_config_yaml | b64encode }} | base64 -d >/etc/rancher/k3s/config.yaml &&
         systemctl restart k3s-agent
 `;
@@ -59,7 +60,7 @@ export async function expectSettingToArrive(managed: ManagedFleet, agents: reado
   expect(findingsOf(night).notes, describeRun(night)).toMatchObject([{ code: 'settings-outdated', hosts: agents }]);
   expect(github.issues).toMatchObject([{ state: 'open', body: expect.stringContaining('only-outdated: true') }]);
 
-  expectRefusal(await restart(''), 'needs-command', agents);
+  expect(findingsOf(await restart('')).refusals).toMatchObject(agents.map(() => ({ code: 'needs-command' })));
   const idle = await restart('echo "$FLEET_ROLE_HOST"');
   expectRefusal(idle, 'not-verified', [agents[0]]);
   expect(drainedIn(idle)).toEqual([agents[0]]);
@@ -70,6 +71,7 @@ export async function expectSettingToArrive(managed: ManagedFleet, agents: reado
   expect(stepsOf(run).join()).not.toContain('snapshot');
   expect(await restartedSince(fleet, 'k3s-ansible', before)).toEqual(agents);
   expect(await fleet.kubectl(`get node ${agents[0]} -o yaml`)).toContain('event-qps=9');
+  expect(await fleet.kubectl('get node mini-1 -o yaml')).toContain('"--token","********"');
   expect(github.issues).toMatchObject([{ state: 'closed' }]);
 
   expect(findingsOf(await nightly())).toMatchObject({ notes: [], drift: { severity: 'none' } });

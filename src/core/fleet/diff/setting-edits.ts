@@ -1,7 +1,7 @@
 // Only the provisioning tool writes k3s's settings to a host. An edit of one therefore needs no step, but the report must
 // not say that there is nothing to do.
 
-import { isDeepStrictEqual } from 'node:util';
+import { type Value, Vaulted } from '#core/inventory/value.js';
 import type { Warning } from '#core/messages/problem.js';
 import { formatList } from '#core/text/lists.js';
 import {
@@ -67,10 +67,8 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
   const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
   const isEdited = (name: string): boolean =>
-    !isDeepStrictEqual(
-      edit.baseInventory.valuesOf(old.name, name)[0]?.written,
-      edit.inventory.valuesOf(host.name, name)[0]?.written,
-    );
+    textOf(edit.baseInventory.valuesOf(old.name, name)[0]?.written) !==
+    textOf(edit.inventory.valuesOf(host.name, name)[0]?.written);
   const isUnread = (name: string): boolean => UNREAD_SETTINGS.test(name) && !OF_OTHER_ROLE[host.role].test(name);
   const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
   const variables = [...changed.map(({ variable }) => variable), ...unread];
@@ -86,4 +84,8 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
     },
   ];
+}
+
+function textOf(written: Value = null): string {
+  return written instanceof Vaulted ? written.envelope : JSON.stringify(written);
 }

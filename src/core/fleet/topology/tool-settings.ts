@@ -64,14 +64,6 @@ const SYNTAX = new Map([
 const MAX_REFERENCES = 20;
 const MAX_LENGTH = 20_000;
 
-/** The hosts of a group mostly share one document, and parsing it for each of 1,000 hosts would slow every plan down. */
-const documents = new Map<string, Value | undefined>();
-
-function parseDocument(text: string): Value | undefined {
-  if (!documents.has(text)) documents.set(text, parseValue(text));
-  return documents.get(text);
-}
-
 /**
  * Reads one assignment for one host. It replaces each unknown part with a placeholder, parses the result as arguments
  * or as YAML, and then puts the templates back into the values.
@@ -177,7 +169,7 @@ class FlagReader {
     const { open = [], plain = [] } = Object.groupBy(text.split('\n'), (line) =>
       ONLY_PLACEHOLDERS.test(line) ? 'open' : 'plain',
     );
-    return [...this.#readMapping(parseDocument(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
+    return [...this.#readMapping(parseValue(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
   }
 
   #readMapping(document: Value | undefined): readonly DeclaredFlag[] {

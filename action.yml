@@ -46,7 +46,7 @@ inputs:
     description: "Connect to the hosts and plan from their current state. Ignored for pull requests from forks."
     default: "false"
   rollout:
-    description: "Nodes to restart in turn at the end of an apply. true: servers with inactive guards or outdated settings, and agents with an outdated join URL. all: also agents with inactive guards. none: no nodes. The default, false, follows the variable fleet_role_rollout."
+    description: "Nodes to restart in turn at the end of an apply. true: servers with inactive guards or an outdated container, and agents with an outdated join URL. all: also agents with inactive guards. none: no nodes. The default, false, follows the variable fleet_role_rollout."
     default: "false"
   drain:
     description: "How to drain a node before stopping it: wait (let runner jobs and Kubernetes Jobs finish), evict (interrupt them) or none."

@@ -8080,6 +8080,7 @@ function hasNewSshAddress(before, host) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $t: () => (/* binding */ placeOf),
 /* harmony export */   A: () => (/* binding */ listDifferingFlags),
 /* harmony export */   mp: () => (/* binding */ MANAGED_FLAGS),
 /* harmony export */   n9: () => (/* binding */ isComparable),
@@ -8103,6 +8104,9 @@ function normalizeFlags(flags) {
         return (each.flag.endsWith('-arg') ? [value] : value.split(',')).map((item) => ({ ...each, value: item }));
     });
 }
+function placeOf({ variable }) {
+    return variable.endsWith('_args') ? 'command' : 'config';
+}
 const itemsOf = (flags) => normalizeFlags(flags).map(({ value }) => value);
 function listDifferingFlags(declared, actual, configured) {
     const names = new Set(declared.filter(isComparable).map(({ flag }) => flag));
@@ -8120,7 +8124,7 @@ function listDifferingFlags(declared, actual, configured) {
             return true;
         if (known.length < wanted.length || name === 'tls-san' || configured === undefined)
             return false;
-        const places = known.map(({ variable }) => (variable.endsWith('_args') ? 'command' : 'config'));
+        const places = known.map(placeOf);
         const foreign = configured.filter(({ flag, place }) => flag === name && !places.includes(place));
         const expected = itemsOf([...known, ...foreign]);
         return found.some((item) => !expected.includes(item));
@@ -24777,7 +24781,8 @@ function isLeftForLater(facts, host) {
     return isAway && !isAgentInProgress;
 }
 function catchesUpLater(facts, request, host) {
-    const hasEvidence = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.onlyOutdated;
+    const isFirstTurn = !(0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name);
+    const hasEvidence = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || (request.onlyOutdated && isFirstTurn);
     if (!hasEvidence || request.host !== null || !isLeftForLater(facts, host))
         return false;
     return request.followsApply === true || !(host.answersSsh || host.isTakenOut);
@@ -46677,11 +46682,12 @@ function compareSettings(edit, { old, host }) {
     if (variables.length === 0)
         return [];
     const flags = changed.map(({ flag }) => flag);
+    const written = before.map((each) => ({ ...each, place: (0,compare_flags/* placeOf */.$t)(each) }));
     return [
         {
             host: host.name,
             variables,
-            isDetectable: (0,compare_flags/* listDifferingFlags */.A)(after, before, []).length > 0,
+            isDetectable: (0,compare_flags/* listDifferingFlags */.A)(after, written, written).length > 0,
             critical: host.role === 'server' ? (0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)) : [],
             changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
             removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),

@@ -2,8 +2,8 @@
 // a false alarm for ever, so whatever is in doubt counts as no difference.
 //
 // For example, the inventory declares `--disable traefik --node-ip={{ ansible_facts.x }}`, and k3s runs with
-// `--disable traefik,servicelb --debug`. Only `disable` differs: the address cannot be evaluated, and the inventory does
-// not mention `debug`, which may come from the playbook itself.
+// `--disable traefik,servicelb --debug`. Only `disable` differs: the address cannot be evaluated, and the inventory
+// does not mention `debug`, which may come from the playbook itself.
 
 import { isSecretName } from '#core/text/secret-names.js';
 import { criticalFlagsOf, listDifferences } from './critical-flags.js';
@@ -26,6 +26,11 @@ export function normalizeFlags<T extends Flag>(flags: readonly T[]): readonly T[
     const value = each.value.replace(/\b(?:True|False)\b/g, (word) => word.toLowerCase());
     return (each.flag.endsWith('-arg') ? [value] : value.split(',')).map((item) => ({ ...each, value: item }));
   });
+}
+
+/** Where the playbook writes a declared flag. */
+export function placeOf({ variable }: DeclaredFlag): ConfiguredFlag['place'] {
+  return variable.endsWith('_args') ? 'command' : 'config';
 }
 
 const itemsOf = (flags: readonly Flag[]): readonly string[] => normalizeFlags(flags).map(({ value }) => value);
@@ -53,7 +58,7 @@ export function listDifferingFlags(
     // A template may produce further values, and the tools add names to the certificate.
     if (known.length < wanted.length || name === 'tls-san' || configured === undefined) return false;
     // The playbook rewrites only the places that the inventory fills, so a value in a drop-in is there to stay.
-    const places = known.map(({ variable }): string => (variable.endsWith('_args') ? 'command' : 'config'));
+    const places = known.map(placeOf);
     const foreign = configured.filter(({ flag, place }) => flag === name && !places.includes(place));
     const expected = itemsOf([...known, ...foreign]);
     return found.some((item) => !expected.includes(item));

@@ -57,12 +57,14 @@ test('a correction reaches the failed node first, and then the one that had fini
   expect((await restart()).hosts).toEqual(minis(5, 4));
 });
 
-test('a flag that is removed after a failure also leaves the node that had finished, even in a second attempt', async () => {
-  const { session, set, restart } = await settingsOwner();
+test('a flag that is removed after a failure also leaves the node that had finished, even if that sleeps', async () => {
+  const { operator, session, set, restart } = await settingsOwner();
   await set('agent', PODS);
   await restart({ breaks: 'mini5', exitCode: 1 });
   await set('agent', '');
-  expect((await restart({ ...failing('drain', 'mini4'), exitCode: 1 })).hosts).toEqual(['mini5']);
+  operator.happen(powerOff, 'mini4');
+  expect((await restart({ exitCode: 1 })).hosts).toEqual(['mini5']);
+  operator.happen(reconnect, 'mini4');
   expect((await restart()).hosts).toEqual(['mini4']);
   expect(session.state.nodes.mini4.args).not.toContain('--kubelet-arg');
 });

@@ -1,5 +1,5 @@
-// Only the provisioning tool writes k3s's settings to a host. An edit of one therefore needs no step, but the report must
-// not say that there is nothing to do.
+// Only the provisioning tool writes k3s's settings to a host. An edit of one therefore needs no step, but the report
+// must not say that there is nothing to do.
 
 import { type Value, Vaulted } from '#core/inventory/value.js';
 import type { Warning } from '#core/messages/problem.js';
@@ -10,6 +10,7 @@ import {
   listDifferingFlags,
   MANAGED_FLAGS,
   normalizeFlags,
+  placeOf,
 } from '../compare-flags.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { hasFlag, replaces } from '../node-flags.js';
@@ -22,6 +23,7 @@ const UNREAD_SETTINGS = new RegExp(
   String.raw`^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${PREFIX}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`,
 );
 
+/** The words in the name of such a variable by which it does not concern a role. */
 const OF_OTHER_ROLE = { server: /agent|worker/, agent: /server|master|etcd/ };
 
 interface SettingEdit {
@@ -74,11 +76,12 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   const variables = [...changed.map(({ variable }) => variable), ...unread];
   if (variables.length === 0) return [];
   const flags = changed.map(({ flag }) => flag);
+  const written = before.map((each) => ({ ...each, place: placeOf(each) }));
   return [
     {
       host: host.name,
       variables,
-      isDetectable: listDifferingFlags(after, before, []).length > 0,
+      isDetectable: listDifferingFlags(after, written, written).length > 0,
       critical: host.role === 'server' ? listCriticalChanges(flags, after, before.filter(isComparable)) : [],
       changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
@@ -86,6 +89,7 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   ];
 }
 
+/** As JSON, all inline Vault values look the same. */
 function textOf(written: Value = null): string {
   return written instanceof Vaulted ? written.envelope : JSON.stringify(written);
 }

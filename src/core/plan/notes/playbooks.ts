@@ -96,7 +96,8 @@ function describeUndeclaredFlags(facts: Facts, host: HostFacts): readonly string
 const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
 
 /**
- * The node flags that every node in `role` has without the inventory declaring them, and that no node in `otherRole` has.
+ * The node flags that every node in `role` has although the inventory does not declare them, and that no node in
+ * `otherRole` has.
  */
 function findUndeclaredRoleFlags({ hosts }: Facts, role: Role, otherRole: Role): readonly Flag[] {
   const withFlags = hosts.filter((host) => host.node?.flags !== undefined);

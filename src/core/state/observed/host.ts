@@ -125,7 +125,7 @@ export interface ServiceObservation {
   readonly program?: string | undefined;
   /** The `etcd-snapshot-dir` of a systemd unit, if it has one. */
   readonly snapshotDir?: string | undefined;
-  /** The flags in a systemd unit's files. They include secrets, so they are behind a function, which no log can print. */
+  /** The flags in a systemd unit's files. They include secrets, so a function keeps them out of any dump. */
   readonly listFlags?: () => readonly ConfiguredFlag[] | undefined;
   /** For a server: the flags that k3s compares at a join, as its next start would have them. Undefined if unknown. */
   readonly criticalFlags?: CriticalFlags | undefined;

@@ -25,6 +25,13 @@ test.each([
   ['a host variable', {}, { n5: { agent_config_yaml: 'debug: true' } }, ['n5'], ONLY_OUTDATED],
   ['a variable in a flag', ofAgents('-v {{ v }}', { v: 1 }), ofAgents('-v {{ v }}', { v: 2 }), AGENTS, ONLY_OUTDATED],
   ['a removed flag', ofAgents('--debug'), {}, AGENTS, EVERY_NODE],
+  [
+    'a flag that is left in the other variable only',
+    ofAgents('--kubelet-arg a=1', { agent_config_yaml: 'kubelet-arg: b=2' }),
+    ofAgents('', { agent_config_yaml: 'kubelet-arg: b=2' }),
+    AGENTS,
+    EVERY_NODE,
+  ],
   ['a new secret', ofServers('--agent-token zebra1'), ofServers('--agent-token zebra2'), SERVERS, EVERY_NODE],
   ['an unread variable of a role', {}, { all: { k3s_server_args: '--debug' } }, SERVERS, EVERY_NODE],
   ['registries', {}, { all: { registries_config_yaml: 'mirrors: {}' } }, [...SERVERS, ...AGENTS], EVERY_NODE],

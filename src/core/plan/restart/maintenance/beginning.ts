@@ -133,9 +133,9 @@ export function planNewTarget(
 }
 
 /**
- * Selects the nodes of an unfinished restart again. A node that has finished in another commit gets another turn even if
- * it is not outdated, because it may have got a flag that has been removed since. It stays among the finished nodes too,
- * which keeps that turn if the run stops again.
+ * Selects the nodes of an unfinished restart again. A node that has finished in another commit gets another turn even
+ * if it is not outdated, because it may have got a flag that has been removed since. It stays among the finished nodes
+ * too, which keeps that turn if the run stops again.
  */
 export function planRenewal(facts: Facts, request: MaintenanceRequest, earlier: MaintenanceRecord): NextSteps {
   const { finished, unchanged = [] } = earlier;

@@ -39,8 +39,8 @@ export function continuesRecord(facts: Facts, request: Invocation, record: Maint
 }
 
 /**
- * Whether this run continues the recorded restart, but has to select its nodes again. A playbook has given the finished nodes
- * the settings of another commit, and which nodes are outdated changes with every commit and every playbook run.
+ * Whether this run continues the recorded restart, but has to select its nodes again. A playbook has given the
+ * finished nodes the settings of another commit, and any commit or playbook run can change which nodes are outdated.
  */
 export function renewsRecord(facts: Facts): boolean {
   const [request, record] = [facts.state.intent.maintenance, currentMaintenance(facts)];

@@ -87,12 +87,13 @@ export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
 }
 
 /**
- * Whether the run ends without this agent, which the next one finds by its version or its settings. A plain restart has
- * no such evidence, so the agent stays in its record. So it does if the operator's run meets anything but a machine that
- * is asleep.
+ * Whether the run ends without this agent, which the next one finds by its version or its settings. Any other restart
+ * has no such evidence, so the agent stays in its record. So it does if it awaits a second turn, and if the operator's
+ * run meets anything but a machine that is asleep.
  */
 export function catchesUpLater(facts: Facts, request: MaintenanceRequest, host: HostFacts): boolean {
-  const hasEvidence = COMMANDS[request.mode].upgrades || request.onlyOutdated;
+  const isFirstTurn = !currentMaintenance(facts)?.finished.includes(host.name);
+  const hasEvidence = COMMANDS[request.mode].upgrades || (request.onlyOutdated && isFirstTurn);
   if (!hasEvidence || request.host !== null || !isLeftForLater(facts, host)) return false;
   return request.followsApply === true || !(host.answersSsh || host.isTakenOut);
 }

@@ -800,6 +800,7 @@ const RELEASED_FORMS = [
     '37d640c860653f9f',
     '20fedef8c3b53660',
     'aa4ce1c3709e6846',
+    'd11dd164b07a34bf',
 ];
 const FIRST_TAILSCALE_ACTION = 'tailscale/github-action@v4';
 function pinsIn(text) {

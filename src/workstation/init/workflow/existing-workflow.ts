@@ -52,6 +52,7 @@ const RELEASED_FORMS: readonly string[] = [
   '37d640c860653f9f',
   '20fedef8c3b53660',
   'aa4ce1c3709e6846',
+  'd11dd164b07a34bf',
 ];
 
 /** The first releases named Tailscale's action by its tag. */

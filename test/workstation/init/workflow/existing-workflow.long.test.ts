@@ -33,10 +33,11 @@ describe.each(readdirSync(FOLDER))('the released workflow %s', (file) => {
     expect(fieldsOf(current).mode.options).toEqual(expect.arrayContaining(modes));
   });
 
-  // A repeated init keeps the version in `uses:`. A release that ignored dry-run would change the hosts.
-  test("names a release that knows every input of today's workflow", () => {
+  // A repeated init keeps the version in `uses:`. A release that ignored dry-run would change the hosts. One that
+  // ignores only-outdated restarts the other nodes too, each after its drain, as the changelog says.
+  test("names a release that knows every input of today's workflow but only-outdated", () => {
     const { inputs } = RELEASES.find(({ release }) => file === `${release}.yml`);
-    expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(inputsOf(current)(null))));
+    expect(Object.keys(inputsOf(current)(null)).filter((name) => !(name in inputs))).toEqual(['only-outdated']);
   });
 
   test('counts as unedited, also under the names of a second inventory', () => {

@@ -36032,6 +36032,8 @@ function nodeBeforeRestart({ node }) {
 /* harmony export */   jM: () => (/* binding */ listComparedFlags)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(21809);
+
 
 function listComparedFlags(facts) {
     const { host, node } = facts;
@@ -36042,10 +36044,10 @@ function listComparedFlags(facts) {
     const { flags } = host.provisioning.settingsAs(host.role);
     return flags.some(_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .isComparable */ .n9) ? flags : [];
 }
-function listOutdatedFlags(host) {
+const listOutdatedFlags = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((host) => {
     const configured = host.service(host.host.role)?.listFlags?.();
     return (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listDifferingFlags */ .A)(listComparedFlags(host), host.node?.flags ?? [], configured);
-}
+});
 function hasOutdatedSettings(host) {
     return listOutdatedFlags(host).length > 0;
 }

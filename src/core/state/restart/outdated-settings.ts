@@ -1,10 +1,11 @@
 import { isComparable, listDifferingFlags } from '#core/fleet/compare-flags.js';
 import type { DeclaredFlag } from '#core/fleet/node-flags.js';
 import type { HostFacts } from '../host-facts.js';
+import { memoize } from '../memoize.js';
 
 // A node is outdated if k3s last started there without a setting that the inventory declares for it.
 
-/** The declared flags of a working node that can be compared with its annotation. Empty if none can. */
+/** All declared flags of a working node, or none unless one of them can be compared with its annotation. */
 export function listComparedFlags(facts: HostFacts): readonly DeclaredFlag[] {
   const { host, node } = facts;
   // A playbook of the owner's own may have kept one of k3s-ansible's variables without using it.
@@ -14,10 +15,10 @@ export function listComparedFlags(facts: HostFacts): readonly DeclaredFlag[] {
   return flags.some(isComparable) ? flags : [];
 }
 
-export function listOutdatedFlags(host: HostFacts): readonly string[] {
+export const listOutdatedFlags = memoize((host: HostFacts): readonly string[] => {
   const configured = host.service(host.host.role)?.listFlags?.();
   return listDifferingFlags(listComparedFlags(host), host.node?.flags ?? [], configured);
-}
+});
 
 export function hasOutdatedSettings(host: HostFacts): boolean {
   return listOutdatedFlags(host).length > 0;

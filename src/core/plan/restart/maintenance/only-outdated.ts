@@ -20,7 +20,7 @@ export function checkSettingsReadable({ state: { desired } }: Facts): readonly R
   return [{ code: 'unknown-state', message, hosts: [] }];
 }
 
-/** Without a command, the restart helps only if somebody has written the settings to the host already. */
+/** Without a command, the restart helps only if the host's files have the settings already. */
 export function checkSettingsWritten({ state }: Facts, host: HostFacts): readonly Refusal[] {
   const configured = host.service(host.host.role)?.listFlags?.();
   const missing = configured ? listDifferingFlags(listComparedFlags(host), configured, configured) : [];

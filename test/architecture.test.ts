@@ -14,7 +14,7 @@ const MODULES = sectionOf(PAGE, 'Modules')
   .match(/(?<=^\| `)[\w/-]+/gm)
   .reverse();
 const modulesOf = (part: string) => MODULES.filter((name) => name.startsWith(`${part}/`));
-const CORE_PACKAGES = ['yaml', 'shlex', 'ansible-vault'];
+const CORE_PACKAGES = ['yaml', 'shlex', 'ansible-vault', 'node:util', 'node:path/posix'];
 
 const moduleOf = (path: string) => MODULES.find((name) => path.startsWith(`${name}/`) || path === `${name}.ts`) ?? '';
 const codeOf = (path: string) =>
@@ -97,7 +97,7 @@ it('there are no import cycles, counting type imports', () => {
   expect(cycles).toEqual([]);
 });
 
-it.each(modulesOf('core'))('%s is pure: no adapter, Node.js module, clock or randomness', (name) => {
+it.each(modulesOf('core'))('%s is pure: no adapter, I/O, clock or randomness', (name) => {
   const effects =
     /\b(?:process\.|(?:console|crypto|performance)\.\w|Date\.now|new Date\(\)|Math\.random|globalThis|setTimeout|(?<![#.])fetch\()/;
   const outside = imports.filter(

@@ -1,5 +1,6 @@
 // The files of a commit, and which of them make up an inventory. All paths are relative to the repository root.
 
+import { normalize } from 'node:path/posix';
 import { exportPathOf } from './exports.js';
 
 /** The metadata of a file in a commit. */
@@ -98,12 +99,7 @@ export function folderOf(path: string): string {
 
 /** Resolves `.` and `..`; null if the path is outside the repository. */
 export function normalizePath(path: string): string | null {
-  if (/^[/~$]/.test(path)) return null;
-  const names: string[] = [];
-  for (const name of path.split('/')) {
-    if (name === '' || name === '.') continue;
-    if (name !== '..') names.push(name);
-    else if (names.pop() === undefined) return null;
-  }
-  return names.join('/');
+  const normal = normalize(`${path}/.`);
+  if (/^[/~$]/.test(path) || /^\.\.(?:\/|$)/.test(normal)) return null;
+  return normal === '.' || normal === '/' ? '' : normal;
 }

@@ -129,7 +129,7 @@ export function describeSkipped(entries: Entries, skipped: readonly string[]): s
 
 /** A cheap filter that rejects most files: an inventory with a cluster must mention hosts and a server role. */
 export function mayBeInventory(content: Uint8Array | undefined): boolean {
-  const text = new TextDecoder('latin1').decode(content);
+  const text = new TextDecoder().decode(content);
   return /(?:^|[\s{,"'])hosts["']?\s*:|^\[[^\]\n]+\]\s*$/m.test(text) && /server|master|control|runner/i.test(text);
 }
 

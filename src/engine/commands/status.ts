@@ -7,6 +7,7 @@
 //
 // It takes no steps. `evaluateStatus` decides the problems and their fixes.
 
+import { aborted } from 'node:util';
 import { UserError } from '#core/messages/errors.js';
 import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import type { RunReport } from '#core/report/run-report.js';
@@ -49,10 +50,6 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
 
 /** A status changes nothing, so a cancelled run need not wait for unresponsive hosts. */
 function unlessCancelled<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const cancel = (): void => reject(new UserError('The run was cancelled.'));
-    if (signal.aborted) cancel();
-    signal.addEventListener('abort', cancel);
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', cancel));
-  });
+  const cancelled = aborted(signal, work).then(() => Promise.reject(new UserError('The run was cancelled.')));
+  return Promise.race([cancelled, work]);
 }

@@ -1,6 +1,7 @@
 // Parses the JSON that `ansible-inventory --list` prints, and writes an export in the same format, but without the
 // variables that may be secret.
 
+import { isDeepStrictEqual } from 'node:util';
 import { isValueMap, type Value, type ValueMap } from '#core/inventory/value.js';
 
 interface ListedGroup {
@@ -85,9 +86,7 @@ function addedNames(names: readonly string[], earlier: readonly string[] = []): 
 }
 
 function changedValues(vars: ValueMap, earlier: ValueMap | undefined): ValueMap {
-  return Object.fromEntries(
-    Object.entries(vars).filter(([name, value]) => JSON.stringify(earlier?.[name]) !== JSON.stringify(value)),
-  );
+  return Object.fromEntries(Object.entries(vars).filter(([name, value]) => !isDeepStrictEqual(earlier?.[name], value)));
 }
 
 export function hostsIn({ groups }: Listing): ReadonlySet<string> {

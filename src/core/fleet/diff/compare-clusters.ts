@@ -2,6 +2,7 @@
 // server". Hosts are first paired across the two commits, so that a renamed host is not taken for a removal and an
 // addition.
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Warning } from '#core/messages/problem.js';
 import { hasNewSshAddress } from '../addresses.js';
 import type { Cluster, Host } from '../fleet.js';
@@ -188,13 +189,9 @@ export function hasSameAccess(a: Host, b: Host): boolean {
     a.dockerContext === b.dockerContext &&
     a.containers.k3s === b.containers.k3s &&
     a.containers['k3s-agent'] === b.containers['k3s-agent'] &&
-    isSameList(from.options, to.options) &&
-    isSameList(a.composeFiles, b.composeFiles)
+    isDeepStrictEqual(from.options, to.options) &&
+    isDeepStrictEqual(a.composeFiles, b.composeFiles)
   );
-}
-
-function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return (a.length === 0 && b.length === 0) || JSON.stringify(a) === JSON.stringify(b);
 }
 
 /** The edit that changed the host's connection or project location. */

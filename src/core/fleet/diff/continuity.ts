@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { option } from '#core/messages/option-names.js';
 import type { Problem, Warning } from '#core/messages/problem.js';
 import type { Cluster, Fleet, Host } from '../fleet.js';
@@ -68,7 +69,7 @@ function missingCluster({ inventory, clusters }: Fleet, gone: Cluster, base: Fle
 }
 
 function regroupingProblem(before: Cluster, now: Cluster, isListed: IsListed): Problem | null {
-  const hasSameGroups = JSON.stringify(before.groups) === JSON.stringify(now.groups);
+  const hasSameGroups = isDeepStrictEqual(before.groups, now.groups);
   if (!now.valid || now.hasExplicitGroups || !before.readable || hasSameGroups) return null;
   const serverSource = ({ groups }: Cluster): string => JSON.stringify([groups?.roles, groups?.hosts, groups?.servers]);
   const hasOtherServerGroups = serverSource(before) !== serverSource(now);

@@ -5,6 +5,7 @@
 // the disagreements that an edit introduces are reported, because overruling discovery is usually why the pin exists.
 // An edit of the pin itself is taken as the user's answer.
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Inventory } from '#core/inventory/inventory.js';
 import type { Problem, Warning } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
@@ -61,7 +62,7 @@ export function checkPin(edit: Edit, members: ReadonlySet<string>): PinFindings 
   const problems = warnings
     .filter(({ hosts }) => hosts.some(isRemoved))
     .map((each): Problem => ({ ...each, code: 'other-groups' }));
-  const isPinEdited = JSON.stringify(pin) !== JSON.stringify(basePin);
+  const isPinEdited = !isDeepStrictEqual(pin, basePin);
   if (atBase.unclear === null && atHead.unclear !== null && !isPinEdited)
     warnings.push(unclearWarning(after, atHead.unclear));
   return { problems, warnings };

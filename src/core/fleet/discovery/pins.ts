@@ -3,6 +3,7 @@
 //   fleet_role_clusters:
 //     k3s_cluster: { servers: [master], agents: [node] }
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Inventory, Variable } from '#core/inventory/inventory.js';
 import { NOT_SHOWN } from '#core/inventory/quoting.js';
 import { isValueMap, type Value } from '#core/inventory/value.js';
@@ -68,7 +69,7 @@ export function readPins(inventory: Inventory): Pins | null {
       if ('fault' in parsed)
         return invalid(`has an invalid entry ${variable.isConfidential ? NOT_SHOWN : name}: ${parsed.fault}`);
       const first = pins.get(name) ?? { name, pin: parsed, location };
-      if (JSON.stringify(first.pin) !== JSON.stringify(parsed))
+      if (!isDeepStrictEqual(first.pin, parsed))
         return invalid(
           `has another entry for ${name} at ${first.location.file}:${first.location.line}. Set it once, for the group all`,
           'setting-differs',

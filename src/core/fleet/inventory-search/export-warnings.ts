@@ -4,12 +4,13 @@
 // For example, a dump gives each host a copy of `k3s_version`, which outranks group_vars. After an edit of group_vars,
 // the playbook runs the plugin and sees the new version, but the plan would have nothing to do.
 
+import { isDeepStrictEqual } from 'node:util';
 import { type Dump, readTexts } from '#core/inventory/dumps.js';
 import { computeExportChecksum, exportedSource, quoteExportCommand } from '#core/inventory/exports.js';
 import type { Inventory, Variable } from '#core/inventory/inventory.js';
 import { type CommitFiles, folderOf, type InventorySource } from '#core/inventory/paths.js';
 import { isTemplate } from '#core/inventory/templates.js';
-import { isValueMap, textsIn, type Value } from '#core/inventory/value.js';
+import { textsIn, type Value } from '#core/inventory/value.js';
 import type { Warning } from '#core/messages/problem.js';
 import { warnAboutFile } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
@@ -97,7 +98,7 @@ function describeHiddenVariables(file: string, inventory: Inventory, nodes: read
       const original = others.find((each) => each.file !== file);
       if (copy?.file !== file || original === undefined) continue;
       hasCopies = true;
-      if (!isSame(copy.written, original.written)) hidden.set(`${name} ${original.file}`, original);
+      if (!isDeepStrictEqual(copy.written, original.written)) hidden.set(`${name} ${original.file}`, original);
     }
   }
   if (hidden.size === 0)
@@ -109,13 +110,6 @@ function describeHiddenVariables(file: string, inventory: Inventory, nodes: read
     return `${name}${shown === null ? '' : `: ${shown}`} in ${variable.file}`;
   });
   return [`${file} has other values that hide ${listNames(described)}.`];
-}
-
-/** Ignores the order of a mapping's keys, because Ansible sorts them in a dump. */
-function isSame(a: Value, b: Value): boolean {
-  const sorted = (_key: string, value: Value): Value =>
-    isValueMap(value) ? Object.fromEntries(Object.entries(value).sort(([x], [y]) => (x < y ? -1 : 1))) : value;
-  return JSON.stringify(a, sorted) === JSON.stringify(b, sorted);
 }
 
 /** A sentence about fleet-role's own settings that are only in the dump, if there are any. */

@@ -132,22 +132,6 @@ inputs:
   allow-rollback:
     description: "Allow applying a commit whose history lacks the last applied commit. A revert does not need this. For recover: restore the snapshot even if the cluster has quorum."
     default: "false"
-  layout:
-    description: "Deprecated. How the inventory assigns roles: auto, ordered (by position in one group) or groups."
-    default: auto
-    deprecationMessage: "Use server-groups and agent-groups, or set github_runner_cluster_group for an ordered group."
-  server-group:
-    description: "Deprecated name of server-groups."
-    default: ""
-    deprecationMessage: "Use server-groups."
-  agent-group:
-    description: "Deprecated name of agent-groups."
-    default: ""
-    deprecationMessage: "Use agent-groups."
-  install-guards:
-    description: "Deprecated. auto, always (also replace the entrypoint of Compose services) or never."
-    default: auto
-    deprecationMessage: "Guards are installed by default. Use exadev.github_runner 2.34 or newer, or in a project of your own, the entrypoint from examples/node."
 
 outputs:
   result:

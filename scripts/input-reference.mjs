@@ -17,7 +17,6 @@ const GROUPS = {
   'Lost hosts and recovery': 'force-unreachable snapshot confirm allow-rollback',
   'Reading the inventory': 'playbook-dir cluster-groups server-groups agent-groups',
   'Repository and commits': 'repository branch ref base-ref token',
-  Deprecated: 'layout server-group agent-group install-guards',
 };
 
 const grouped = Object.values(GROUPS).flatMap((names) => names.split(' '));

@@ -15,6 +15,7 @@ export async function runAction(): Promise<number> {
   const { invoke } = await import('#engine/commands/invocation/invoke.js');
   return invoke({
     readInput: core.getInput,
+    givenInputs: Object.keys(process.env).flatMap((name) => /^INPUT_(.+)/.exec(name)?.[1]?.toLowerCase() ?? []),
     onSecretFiles(paths) {
       secretFiles.push(...paths);
       saveState(STATE.secretFiles, JSON.stringify(secretFiles));

@@ -120,7 +120,7 @@ function normalize(args: readonly string[], { options }: Command): Normalized {
       continue;
     }
 
-    if (flag === '--rollout' && /^(?:all|none|servers|changed)$/.test(value)) {
+    if (flag === '--rollout' && /^(?:all|none)$/.test(value)) {
       rollout = value;
       if (!isInline) rest.shift();
       continue;

@@ -9,7 +9,7 @@ import { GROUPS } from './command-help.js';
 import { optionsOf, switchNames } from './program.js';
 
 /** These options select or decrypt the inventory too, but no help lists them. */
-const UNLISTED = ['layout', 'server-group', 'agent-group', 'vault-password', 'token'];
+const UNLISTED = ['vault-password', 'token'];
 /** How to reach the cluster. Without the selector, a drain would not wait for this cluster's jobs. */
 const REACHING = [...GROUPS.Connection.split(' '), 'runner-selector'];
 /** The options that another command needs for the same cluster. `base-ref` belongs to one comparison. */

@@ -151,7 +151,6 @@ export function createProgram(
       .addHelpText('after', `\nManual: ${manualLink(page)}`)
       .action(run);
   }
-  program.command('auto', { hidden: true }).action(run);
   return program
     .configureHelp(createHelpLayout(program, OVERVIEW, '', ''))
     .addHelpText('after', `\nManual: ${manualLink('docs/README.md')}`);

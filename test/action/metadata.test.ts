@@ -3,9 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { writeOutputs } from '#adapters/github/outputs.js';
-import type { OptionName } from '#core/messages/option-names.js';
 import { COMMANDS, MODES } from '#core/operations/command-properties.js';
-import { DEPRECATED_INPUTS } from '#core/settings/deprecated-inputs.js';
 import { listSecretInputs } from '#core/settings/secret-inputs.js';
 import { readSettings } from '#core/settings/settings.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
@@ -62,8 +60,7 @@ describe('action.yml', () => {
   });
 
   test.each(Object.keys(action.inputs))('gives the input %s a description and a string default', (name) => {
-    const { deprecationMessage, ...input } = action.inputs[name] ?? {};
-    expect(deprecationMessage).toBe(DEPRECATED_INPUTS[name as OptionName]?.());
+    const input = action.inputs[name] ?? {};
     expect(Object.keys(input).sort()).toEqual(['default', 'description']);
     expect(input.description).toMatch(/^\S.*\.$/);
     expect(typeof input.default).toBe('string');

@@ -5,7 +5,6 @@ import { UserError } from '#core/messages/errors.js';
 test.each<[string, Record<string, string>]>([
   ['-i apply', { mode: 'plan', inventory: 'apply' }],
   ['--observe', { mode: 'plan', observe: 'true' }],
-  ['auto', { mode: 'auto' }],
   ['-- apply', { mode: 'apply' }],
   ['apply -Ky', { mode: 'apply', 'ask-become-pass': 'true', yes: 'true' }],
   ['rejoin --host n1', { mode: 'rejoin', host: 'n1' }],

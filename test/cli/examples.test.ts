@@ -6,7 +6,7 @@ import { commandNamed } from '#core/operations/command-properties.js';
 import { readSettings } from '#core/settings/settings.js';
 import { isNetwork } from '#workstation/init/workflow/network.js';
 
-const commands = createProgram(() => {}).commands.filter((command) => command.name() !== 'auto');
+const commands = createProgram(() => {}).commands;
 
 test.each(commands.map((command) => [command.name(), command] as const))(
   'the help of %s has examples that the parser and the settings accept',

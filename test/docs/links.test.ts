@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TOOLS } from '#core/fleet/tools/tools.js';
-import { RELEASES } from '../compatibility/contract/releases.js';
+import { RELEASE } from '../compatibility/contract/release.js';
 import { anchorsOf, read, root } from './markdown.js';
 
 // A printed link has the ref of its own version, so pages may be renamed. A script may build the link to a message code
@@ -15,9 +15,8 @@ function isBroken(link: string): boolean {
   return !existsSync(join(root, path)) || (anchor !== undefined && !anchorsOf(path).includes(anchor));
 }
 
-test.each(RELEASES)('the message codes of release $release and the schemas keep their links', ({ release, codes }) => {
-  // The first release did not link its codes.
-  const messages = release === 'f513c13' ? [] : codes.map((code) => `docs/messages.md#${code}`);
+test('the message codes of the release and the schemas keep their links', () => {
+  const messages = RELEASE.codes.map((code) => `docs/messages.md#${code}`);
   expect([...SCHEMAS, ...messages].filter(isBroken)).toEqual([]);
 });
 

@@ -71,7 +71,6 @@ export class Session {
       PATH: USER_PATH,
       HOME: home,
       ANSIBLE_CONFIG: join(home, 'ansible.cfg'),
-      'INPUT_SSH-CONFIG': 'none',
       GIT_CONFIG_GLOBAL: devNull,
       GH_TELEMETRY: '0',
       GIT_CONFIG_NOSYSTEM: '1',
@@ -210,7 +209,9 @@ export class Session {
     const [directory, env, isTerminal] = [process.cwd(), process.env, process.stdin.isTTY];
     const listeners = INTERRUPTS.map((name) => [name, process.listeners(name)] as const);
     process.chdir(this.#clone);
-    process.env = { ...this.#env, ...added };
+    // Only the CLI has this option, and the Action would refuse it as an input.
+    const isCli = added.GITHUB_EVENT_NAME === undefined;
+    process.env = { ...this.#env, ...(isCli && { 'INPUT_SSH-CONFIG': 'none' }), ...added };
     process.stdin.isTTY = true;
     return () => {
       vi.restoreAllMocks();

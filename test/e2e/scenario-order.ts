@@ -39,7 +39,6 @@ const CPU_BOUND: Readonly<Record<string, number>> = {
   'init-ansible': 59,
   edits: 48,
   release: 46,
-  'install-guards': 31,
   ssh: 24,
   precedence: 17,
   'reset-container': 15,

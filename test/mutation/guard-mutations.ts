@@ -181,8 +181,8 @@ const COMPOSE_ROWS: readonly Mutation[] = [
     row: 11,
     name: 'only one service gets the mount',
     file: COMPOSE_FILES,
-    from: 'Object.entries(definitions).map(',
-    to: 'Object.entries(definitions).slice(0, 1).map(',
+    from: 'Object.values(definitions).map(',
+    to: 'Object.values(definitions).slice(0, 1).map(',
     test: composeTest('the override is listed'),
   },
   {

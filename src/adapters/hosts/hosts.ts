@@ -16,7 +16,6 @@ import type { LeftoverKeys } from '#core/state/purge-keys.js';
 import type { SourceEvidence } from '#core/state/recovery/request.js';
 import type { ConfigProblem } from '#core/state/role-change/config-problem.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '#core/state/volumes.js';
-import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
 import { HostCache } from './host-cache.js';
 import { observeHost, type Runtimes } from './observe-host.js';
@@ -89,8 +88,6 @@ export interface K3sCommands {
 }
 
 interface HostsOptions {
-  /** For `install-guards: always`: a Compose service whose entrypoint has no guards gets fleet-role's entrypoint. */
-  readonly replaceEntrypoint?: boolean;
   /** Set for `status`. It changes nothing, so its checks may reuse what it has observed. See `Inspections`. */
   readonly isStatus?: boolean;
   /** Where an upgrade gets its binaries. The default is GitHub. */
@@ -102,15 +99,10 @@ interface HostsOptions {
 /** Keeps one connection per host. Closing the result also closes `connector`. */
 export function createHosts(
   connector: Connector,
-  {
-    replaceEntrypoint = false,
-    isStatus = false,
-    releases = openReleases(),
-    findsOwnMachine = false,
-  }: HostsOptions = {},
+  { isStatus = false, releases = openReleases(), findsOwnMachine = false }: HostsOptions = {},
 ): Hosts {
   // `native` is the name of the runtime in which k3s runs directly on the machine, as a systemd unit.
-  const runtimes: Runtimes = { compose: replaceEntrypoint ? composeWithEntrypoint : compose, native: systemd };
+  const runtimes: Runtimes = { compose, native: systemd };
   const cache = new HostCache(connector, { isStatus });
 
   const runtimeOf = (host: Host): Runtime => runtimes[cache.withDetectedSettings(host).runtime];

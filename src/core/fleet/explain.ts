@@ -54,10 +54,6 @@ function explainRole(cluster: Cluster, host: Host): string {
   const sentence = `${host.name} is ${withArticle(host.role)} because of ${reason}${at(source)}`;
   if (source !== undefined || cluster.settings === null) return `${sentence}.`;
   const { forced, target } = assignRoles(cluster.hosts, cluster.settings);
-  if (forced.has(host.name)) {
-    const variable = PREFIX + (host.role === 'server' ? 'server_pinned' : 'server_eligible');
-    return `${host.name} is ${withArticle(host.role)} because of ${variable}${at(host.sources.get(variable))}.`;
-  }
   const free = cluster.hosts.filter(({ name }) => !forced.has(name));
   const serverSlots = Math.max(0, target - [...forced.values()].filter((role) => role === 'server').length);
   return `${sentence}: the first ${serverSlots} of ${free.length} hosts without an explicit role are servers, and ${host.name} is number ${free.indexOf(host) + 1}.`;

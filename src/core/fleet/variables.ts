@@ -2,7 +2,6 @@
 
 import type { Variable } from '#core/inventory/inventory.js';
 import { show } from '#core/inventory/value.js';
-import { DEPRECATED_NAMES } from './deprecated.js';
 import type { Host, Source } from './fleet.js';
 import { TOOLS } from './tools/tools.js';
 
@@ -110,8 +109,8 @@ export const VERSION_VARIABLES = [
   'k3sVersion',
 ];
 
-/** The variables that a plan can depend on, without the deprecated names. */
-export const CURRENT_VARIABLES = new Set([
+/** The variables that a plan can depend on. */
+export const KNOWN_VARIABLES = new Set([
   PINS,
   ENABLED,
   ROLLOUT,
@@ -128,11 +127,9 @@ export const CURRENT_VARIABLES = new Set([
   'k3s_etcd_datastore',
 ]);
 
-const DEPRECATED = new Set(DEPRECATED_NAMES.values());
-
 /** Whether a plan can depend on a variable of this name. */
 export function isKnownVariable(name: string): boolean {
-  return CURRENT_VARIABLES.has(name) || DEPRECATED.has(name);
+  return KNOWN_VARIABLES.has(name);
 }
 
 /** Whether a plan or a login can depend on a variable of this name. */

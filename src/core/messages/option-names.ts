@@ -47,7 +47,6 @@ export const SWITCH_NAMES = [
 /** All inputs in action.yml. */
 export const OPTION_NAMES = [
   ...SWITCH_NAMES,
-  'agent-group',
   'agent-groups',
   'base-ref',
   'become-password',
@@ -60,10 +59,8 @@ export const OPTION_NAMES = [
   'drain-timeout',
   'host',
   'ignore-preflight',
-  'install-guards',
   'inventory',
   'k3s-mirror',
-  'layout',
   'lock-timeout',
   'mode',
   'parallelism',
@@ -71,7 +68,6 @@ export const OPTION_NAMES = [
   'ref',
   'repository',
   'runner-selector',
-  'server-group',
   'server-groups',
   'snapshot',
   'ssh-known-hosts',

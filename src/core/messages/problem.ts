@@ -28,7 +28,6 @@ export const PROBLEM_CODES = [
   'bad-join-url',
   'unresolved-template',
   'misspelt-variable',
-  'conflicting-variables',
   'setting-differs',
   // Roles
   'unknown-role',
@@ -66,6 +65,8 @@ export interface SourceLocation {
 export interface Problem extends WordedDiagnostic<ProblemCode>, SourceLocation {
   /** The message names `file`, and `line` if there is one. */
   readonly namesFile?: true;
+  /** The name of a variable that only an earlier release read. */
+  readonly removedName?: string;
 }
 
 export interface VariableProblem extends Problem {

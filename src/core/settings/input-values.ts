@@ -5,7 +5,6 @@ import { hasControlCharacter } from '#core/fleet/variable-reader.js';
 import { UserError } from '#core/messages/errors.js';
 import { bareOption, byFrontEnd, type OptionName, optionNamed } from '#core/messages/option-names.js';
 import { IGNORABLE_CHECKS } from '#core/preflight/check.js';
-import { translateInputs } from './deprecated-inputs.js';
 
 /** Reads the inputs that need no parser of their own. An empty input is null, or else takes the `fallback`. */
 interface InputReader {
@@ -19,9 +18,8 @@ interface InputReader {
 }
 
 export function createInputReader(readInput: (name: string) => string): InputReader {
-  const read = translateInputs(readInput);
   const text = (name: OptionName): string | null => {
-    const value = read(name).trim();
+    const value = readInput(name).trim();
     return value === '' ? null : value;
   };
   const line = (name: OptionName): string | null => {

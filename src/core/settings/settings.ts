@@ -50,8 +50,6 @@ export interface Settings {
   /** These two are paths from the repository root. Null leaves them to discovery. */
   readonly inventory: string | null;
   readonly playbookDir: string | null;
-  /** Deprecated: whether groups or the order of the hosts assign the roles. */
-  readonly layout: 'auto' | 'ordered' | 'groups';
   /** The three group lists override discovery by group name, unless they are empty. */
   readonly clusterGroups: readonly string[];
   readonly serverGroups: readonly string[];
@@ -73,7 +71,6 @@ export interface Settings {
   readonly comment: boolean;
   /** Which nodes an apply restarts to activate pending changes. `declared` leaves it to the inventory. */
   readonly rollout: 'declared' | 'none' | 'servers' | 'all';
-  readonly installGuards: 'auto' | 'always' | 'never';
   readonly drain: (typeof DRAIN_MODES)[number];
   /** The label selector of the GitHub Actions runner pods, whose jobs a drain waits for. */
   readonly runnerSelector: string;
@@ -129,7 +126,6 @@ export function readSettings(readInput: (name: string) => string): Settings {
     token: text('token'),
     inventory: line('inventory'),
     playbookDir: line('playbook-dir'),
-    layout: choice('layout', ['auto', 'ordered', 'groups'], 'auto'),
     clusterGroups: parseList('cluster-groups', text('cluster-groups')),
     serverGroups: parseList('server-groups', text('server-groups')),
     agentGroups: parseList('agent-groups', text('agent-groups')),
@@ -144,7 +140,6 @@ export function readSettings(readInput: (name: string) => string): Settings {
     checkName: line('check-name'),
     comment: boolean('comment', false),
     rollout: readRollout(),
-    installGuards: choice('install-guards', ['auto', 'always', 'never'], 'auto'),
     drain: choice('drain', DRAIN_MODES, 'wait'),
     runnerSelector: line('runner-selector') ?? 'actions-ephemeral-runner=True',
     drainTimeout: parseDuration('drain-timeout', text('drain-timeout'), { fallback: 3600, min: 1 }),

@@ -34,13 +34,11 @@ export interface Intent {
   readonly rollout: boolean;
   /** `rollout: all`: also restart agents whose guards are not active. */
   readonly rolloutAgents?: boolean;
-  /** Roll out nothing, whatever else asks for it. Set by `rollout: none`, by `skipGuards`, and after a failure. */
+  /** Roll out nothing, whatever else asks for it. Set by `rollout: none`, and after a failure. */
   readonly skipsRollout?: boolean;
 
   // --- What the operator allows
 
-  /** `install-guards: never`: the planner installs no guards, and refuses a change that needs them. */
-  readonly skipGuards?: boolean;
   /** When set, only the role and membership changes that it includes are allowed. */
   readonly review?: Review | undefined;
   /** Whether a drain waits for runner jobs, evicts them at once, or is skipped. */

@@ -8,6 +8,7 @@ import { withHiddenFileWarnings } from '#core/fleet/diff/hidden-variables.js';
 import type { MovedBase, TestMerge } from '#core/fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '#core/fleet/diff/removals.js';
 import type { Fleet, Host } from '#core/fleet/fleet.js';
+import { findRemovedName } from '#core/fleet/topology/removed-variables.js';
 import type { Inventory } from '#core/inventory/inventory.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
 import { withoutIgnoredFiles } from '#core/inventory/variables-files.js';
@@ -104,7 +105,10 @@ async function readAsBase(reader: FleetReader, commit: string, ignoredInventory:
   }
   try {
     const { fleet } = await reader.readEarlierCommit(commit);
-    return { commit, fleet, unreadable: null };
+    const removedName = findRemovedName(fleet);
+    if (removedName === undefined) return { commit, fleet, unreadable: null };
+    const unreadable = `The roles in commit ${commit.slice(0, 12)} are unknown, because it has ${removedName}.`;
+    return { ...NO_BASE, unreadable, removedName };
   } catch (error) {
     if (error instanceof CommitError) return { ...NO_BASE, unreadable: error.message };
     throw error;

@@ -125,7 +125,7 @@ export function clusterOf({ fleet }: Project, host: string): Cluster | undefined
 
 /** The inputs of a later run, which finds the roles through the pins. */
 export function withoutGroupOptions(inputs: FindInputs): FindInputs {
-  return { ...inputs, serverGroups: [], agentGroups: [], layout: 'auto' };
+  return { ...inputs, serverGroups: [], agentGroups: [] };
 }
 
 /** All clusters of the project's inventory, as the last commit has them. */

@@ -88,10 +88,9 @@ async function apply(
     async observe(host) {
       const seen = await counted('observed', () => hosts.observe(host));
       if (seen.kind !== 'reached' || seen.services.kind !== 'known') return seen;
-      // The model tracks guards for the server service only. Extend that to the agent and, if none are installed, the files.
+      // The model tracks guards for the server service only. Extend that to the agent.
       const { server, agent } = seen.services.value;
-      const hasGuards = server.guarded || inputs['install-guards'] !== 'never';
-      return { ...seen, hasGuards, services: known({ server, agent: { ...agent, guarded: server.guarded } }) };
+      return { ...seen, hasGuards: true, services: known({ server, agent: { ...agent, guarded: server.guarded } }) };
     },
     executeStep: (...args) => counted('changed', () => hosts.executeStep(...args)),
     close: () => connector.close(),
@@ -132,6 +131,12 @@ const unguarded =
 
 test('check-name names the check run', () => {
   expect(planned.name).toBe('control plane');
+});
+
+test.each(['dry_run', 'layout', 'install-guards'])('the unknown input %s fails the run', async (name) => {
+  const event = pushEvent({ before: base, after: merge });
+  const { outputs } = await site.run(event, { env: { [`INPUT_${name.toUpperCase()}`]: 'true' } });
+  expect(outputs).toMatchObject({ result: 'failed', 'failure-reason': expect.stringContaining(`no input ${name}.`) });
 });
 
 test('drift closes an issue that the first release opened', async () => {
@@ -220,21 +225,16 @@ test.each([1, 3])('parallelism: %i limits observations and changes', async (limi
   expect({ result, peak }).toEqual({ result: 'applied', peak: { observed: limit, changed: limit } });
 });
 
-test('lock-timeout and install-guards: always configure the clients', async () => {
-  await apply(base, { 'lock-timeout': '2m', 'install-guards': 'always' });
+test('lock-timeout configures the client', async () => {
+  await apply(base, { 'lock-timeout': '2m' });
   expect(clusterModule.createClusterApi).toHaveBeenLastCalledWith(
     expect.anything(),
     expect.objectContaining({ lockTimeoutSeconds: 120 }),
   );
-  expect(hostsModule.createHosts).toHaveBeenCalledWith(
-    expect.anything(),
-    expect.objectContaining({ replaceEntrypoint: true }),
-  );
 });
 
 test.each([
-  ['changed', []],
-  ['servers', ['n2']],
+  ['false', []],
   ['true', ['n2']],
   ['all', ['n2', 'n4', 'n5']],
 ])('rollout: %s restarts %j, one host at a time', async (rollout, names) => {
@@ -243,20 +243,6 @@ test.each([
   expect(done.filter((step) => /^(?:drain|restart-service|uncordon) /.test(step))).toEqual(
     names.flatMap((name) => [`drain ${name}`, `restart-service ${name}`, `uncordon ${name}`]),
   );
-});
-
-describe('install-guards: never', () => {
-  const never = { 'install-guards': 'never', rollout: 'all' };
-
-  test('moves guarded hosts, and neither installs guards nor restarts for them', async () => {
-    const { result, done } = await apply(merge, never, unguarded('n3', 'n5'));
-    expect(result).toBe('applied');
-    expect(done.filter((step) => /install-guards|restart-service/.test(step))).toEqual([]);
-  });
-
-  test('refuses to move an unguarded host', async () => {
-    expect(await apply(merge, never, unguarded('n2'))).toMatchObject({ done: [], refused: ['guards n2'] });
-  });
 });
 
 test("a plan's record covers a loss only if the inventory declared it", async () => {

@@ -6,7 +6,7 @@ import { CHANGE_KINDS } from '#core/fleet/diff/change.js';
 import { isReadVariable, VERSION_VARIABLES } from '#core/fleet/variables.js';
 import { readSettings } from '#core/settings/settings.js';
 import { SOURCE_FILES } from '../../helpers/source-imports.js';
-import { RELEASES } from './releases.js';
+import { RELEASE as release } from './release.js';
 
 const root = new URL('../../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
@@ -14,29 +14,12 @@ const action = parse(read('action.yml'));
 const settingsOf = (inputs: Readonly<Record<string, string>>) => readSettings((name) => inputs[name] ?? '');
 const source = SOURCE_FILES.map((path) => read(`src/${path}`)).join('\n');
 
-test('every release has fixtures', () => {
-  expect(RELEASES.map(({ release }) => release)).toEqual(
-    expect.arrayContaining([
-      'f513c13',
-      '86afccf',
-      '8edb098',
-      '31807f8',
-      '550d7f7',
-      '2756eb0',
-      '9288169',
-      '8e35238',
-      '056beeb',
-      '14314c3',
-    ]),
-  );
-});
-
 test('the package ships the plan schema', () => {
   expect(JSON.parse(read('package.json')).files).toContain('docs');
   expect(JSON.parse(read('docs/plan.schema.json')).properties.version).toEqual({ const: 1 });
 });
 
-describe.each(RELEASES)('names of release $release', (release) => {
+describe('names of the release', () => {
   test('inputs exist and keep their defaults', () => {
     expect(Object.keys(release.inputs).filter((name) => !(name in action.inputs))).toEqual([]);
     expect(settingsOf({ ...release.inputs, token: '' })).toEqual(settingsOf({}));
@@ -91,9 +74,6 @@ describe.each(RELEASES)('names of release $release', (release) => {
     changeKinds: (name: string) => CHANGE_KINDS.some((kind) => kind === name),
   };
   test.each(['codes', 'actions', 'changeKinds'] as const)('%s exist', (kind) => {
-    const missing = release[kind].filter((name) => !exists[kind](name));
-    // The first release may lack names that 86afccf replaced. Any name of a later release must exist.
-    const documented = release.release === 'f513c13' ? read('docs/development/compatibility.md') : '';
-    expect(missing.filter((name) => !documented.includes(`\`${name}\``))).toEqual([]);
+    expect(release[kind].filter((name) => !exists[kind](name))).toEqual([]);
   });
 });

@@ -1,17 +1,16 @@
-// Freezes a release's public interface: node test/compatibility/contract/record.mjs NAME CHECKOUT
-// Run it once per release. Fixtures of earlier releases are never recorded again.
+// Replaces the contract in release/ with that of a newer release: node test/compatibility/contract/record.mjs CHECKOUT
+// A name that is removed on purpose is then deleted from names.json, and gets its upgrade step in CHANGELOG.md.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parse } from 'yaml';
 
 const PREFIX = 'github_runner_cluster_';
-const [release, checkout] = process.argv.slice(2);
-if (checkout === undefined) throw new Error('usage: record.mjs NAME CHECKOUT');
+const [checkout] = process.argv.slice(2);
+if (checkout === undefined) throw new Error('usage: record.mjs CHECKOUT');
 const bundle = resolve(checkout, 'dist/index.js');
-const isFirstRelease = release === 'f513c13';
-const read = (...paths) => readFileSync(paths.map((path) => join(checkout, path)).find(existsSync), 'utf8');
+const read = (path) => readFileSync(join(checkout, path), 'utf8');
 const matches = (text, pattern) => [...new Set([...text.matchAll(pattern)].map(([, found]) => found))];
 const literals = (text, start) => matches(text.split(start)[1].split(';')[0], /'([a-z0-9_-]+)'/g);
 
@@ -28,18 +27,15 @@ function examples() {
 }
 
 function scenarios() {
-  const controller = isFirstRelease ? '@controller' : '@role_controller';
   const text = readFileSync(new URL('scenarios.yml', import.meta.url), 'utf8');
-  return Object.entries(parse(text.replaceAll('CONTROLLER', controller).replaceAll('@', PREFIX)))
-    .filter(([, { only = release, except }]) => only === release && except !== release)
-    .map(([name, { files, edit, inputs = {} }]) => ({
-      name,
-      inputs,
-      commits: [files, edit ? { hosts: files.hosts.replace(...edit) } : {}],
-    }));
+  return Object.entries(parse(text.replaceAll('@', PREFIX))).map(([name, { files, edit, inputs = {} }]) => ({
+    name,
+    inputs,
+    commits: [files, edit ? { hosts: files.hosts.replace(...edit) } : {}],
+  }));
 }
 
-function run(scenario) {
+function inRepository(work) {
   const cwd = mkdtempSync(join(tmpdir(), 'fleet-role-record-'));
   const git = (...args) =>
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.net', ...args], {
@@ -48,6 +44,14 @@ function run(scenario) {
     }).trim();
   try {
     git('init', '-qb', 'main');
+    return work(cwd, git);
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+}
+
+function run(scenario) {
+  return inRepository((cwd, git) => {
     const [base, head] = scenario.commits.map((files) => {
       for (const [path, text] of Object.entries(files)) {
         mkdirSync(dirname(join(cwd, path)), { recursive: true });
@@ -71,51 +75,37 @@ function run(scenario) {
     const { status } = spawnSync(process.execPath, [bundle], { cwd, env });
     const output = (name) => new RegExp(`^${name}<<.*\\n(.*)`, 'm').exec(readFileSync(env.GITHUB_OUTPUT, 'utf8'))[1];
     return { ...scenario, exitCode: status, result: output('result'), plan: JSON.parse(output('plan')) };
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  });
 }
 
-/** The first release had no command line, and documented everything in its README. */
+function workflow() {
+  return inRepository((cwd, git) => {
+    writeFileSync(join(cwd, 'hosts.ini'), '[server]\nn1\n[agent]\nn2\n');
+    git('add', '-A');
+    git('commit', '-qm', 'commit');
+    const options = '--yes --no-observe --network tailscale --action OWNER/fleet-role@v1.0.0'.split(' ');
+    execFileSync(process.execPath, [bundle, 'init', ...options], { cwd, env: { PATH: process.env.PATH, HOME: cwd } });
+    return readFileSync(join(cwd, '.github/workflows/fleet-role.yml'), 'utf8');
+  });
+}
+
 function names() {
-  const steps = read('src/core/operations/step.ts', 'src/operations/step.ts', 'src/plan/step.ts');
-  if (isFirstRelease) {
-    const warnings = matches(/^\*\*Warnings.*/m.exec(read('README.md'))[0].replaceAll(/\(.*?\)/g, ''), /`([a-z-]+)`/g);
-    const codes = [
-      literals(steps, 'REFUSAL_CODES ='),
-      literals(steps, 'NOTE_CODES ='),
-      literals(read('src/fleet/problem.ts'), 'ProblemCode ='),
-      warnings,
-      matches(read('src/fleet/layout.ts'), /code: '([a-z-]+)'/g),
-    ];
-    return { commands: [], flags: [], codes: [...new Set(codes.flat())], actions: literals(steps, 'const ACTIONS =') };
-  }
+  const steps = read('src/core/operations/step.ts');
   const help = execFileSync(process.execPath, [bundle, '--help'], { encoding: 'utf8' });
-  // The list starts at "Commands:" or at a heading such as "Everyday commands:". Early releases had only usage lines.
-  const listStart = help.search(/^(?:\w+ c|C)ommands:/m);
-  const commands =
-    listStart < 0
-      ? matches(help, /^fleet-role ([a-z]+(?: HOST)?)/gm)
-      : matches(help.slice(listStart), /^ {2}(?!help|demo)([a-z][a-z-]*(?: [A-Z]+)*)/gm);
+  const listStart = help.search(/^\w+ commands:/m);
+  const commands = matches(help.slice(listStart), /^ {2}(?!help|demo)([a-z][a-z-]*(?: [A-Z]+)*)/gm);
   return {
     commands,
     flags: Object.keys(inputs).filter((name) => !['mode', 'host', 'become-password'].includes(name)),
-    // Each code has a table row with an anchor. In older releases, it has a heading.
-    codes: matches(read('docs/messages.md'), /^(?:\| <a id="|### )([a-z0-9-]+)(?:"|$)/gm),
+    // Each code has a table row with an anchor.
+    codes: matches(read('docs/messages.md'), /^\| <a id="([a-z0-9-]+)"/gm),
     actions: matches(matches(steps, /action: ([^;}]+)/g).join(), /'([a-z-]+)'/g),
   };
 }
 
 const { inputs, outputs } = parse(read('action.yml'));
-const settings = read('src/core/settings/settings.ts', 'src/settings/settings.ts', 'src/settings.ts');
-const constants =
-  settings +
-  read(
-    'src/core/operations/command-properties.ts',
-    'src/operations/command-properties.ts',
-    'src/settings/settings.ts',
-    'src/settings.ts',
-  );
+const settings = read('src/core/settings/settings.ts');
+const constants = settings + read('src/core/operations/command-properties.ts');
 // The values of a choice are literals, the name of a constant, or both.
 const choices = [...settings.matchAll(/choice\('([a-z-]+)', (\[.*?\]|\w+)/gs)].map(([, name, values]) => [
   name,
@@ -124,28 +114,22 @@ const choices = [...settings.matchAll(/choice\('([a-z-]+)', (\[.*?\]|\w+)/gs)].m
     ...matches(values, /\b([A-Z_]+)\b/g).flatMap((constant) => literals(constants, `const ${constant} =`)),
   ],
 ]);
-// Older releases have these tables in one of the later files, some without the prefix in their names.
-const variableTables = read('docs/reference/variables.md', 'docs/variables.md', 'docs/inventory.md', 'README.md');
 const contract = {
   inputs: Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default])),
   choices: Object.fromEntries(choices),
   outputs: Object.keys(outputs),
   variables: [
-    ...matches(variableTables, /^\| `(\w+)` \| (?:all|any|cluster|host) /gm).map((name) =>
-      /^(?:github_runner|fleet_role)_/.test(name) ? name : PREFIX + name,
-    ),
     ...matches(
-      read('src/core/fleet/variables.ts', 'src/fleet/variables.ts'),
-      /'((?:ansible|k3s|api|apiserver|extra|server_config)_\w+)'/g,
+      read('docs/reference/variables.md'),
+      /^\| `((?:github_runner|fleet_role)_\w+)` \| (?:all|any|cluster|host) /gm,
     ),
+    ...matches(read('src/core/fleet/variables.ts'), /'((?:ansible|k3s|api|apiserver|extra|server_config)_\w+)'/g),
   ],
-  changeKinds: literals(
-    read('src/core/fleet/diff/change.ts', 'src/fleet/diff/change.ts', 'src/fleet/change.ts'),
-    'CHANGE_KINDS =',
-  ),
+  changeKinds: literals(read('src/core/fleet/diff/change.ts'), 'CHANGE_KINDS ='),
   ...names(),
 };
-const write = (extension, text) =>
-  writeFileSync(new URL(`releases/${release}.${extension}`, import.meta.url), `${text}\n`);
-write('json', JSON.stringify(contract, null, 2));
-write('jsonl', [...examples(), ...scenarios()].map((scenario) => JSON.stringify(run(scenario))).join('\n'));
+const write = (name, text) => writeFileSync(new URL(`release/${name}`, import.meta.url), `${text.trim()}\n`);
+write('names.json', JSON.stringify(contract, null, 2));
+write('plans.jsonl', [...examples(), ...scenarios()].map((scenario) => JSON.stringify(run(scenario))).join('\n'));
+write('status.schema.json', read('docs/status.schema.json'));
+write('workflow.yml', workflow());

@@ -70,7 +70,7 @@ export function systemdFiles(format: Format, host: AdoptedHost): Left['files'] {
 const FORMAT_2_MOUNT =
   'volumes: [{ type: bind, source: ./fleet-role.d, target: /etc/github-runner, read_only: true, bind: { create_host_path: false } }]';
 
-/** `replacesEntrypoint` is format 1 with `install-guards: always`. */
+/** `replacesEntrypoint` is format 1 with an override that also sets the entrypoint. */
 export function composeFiles(format: Format, host: AdoptedHost, replacesEntrypoint = false): Left['files'] {
   const directory = `${PROJECT}/fleet-role.d`;
   if (format === 1) {

@@ -81,7 +81,6 @@ test.each([
   ['unknown-state', /denied/, outage({ n3: EMPTY }), observes('n3', { datastore: unknown('denied') })],
   ['unknown-state', /damaged/, outage(), observes('n4', { recovery: unknown('it is damaged') })],
   ['obstacle', /Docker/, outage({ n3: EMPTY }), observes('n3', { services: unknown('Docker is down') })],
-  ['guards', /install-guards/, outage({ n2: { guarded: false } }), { intent: { skipGuards: true } }],
   ['two-identities', /responds on n2/, outage(), observes('n2', { identity: known('cluster 7') }, 'servers')],
   [
     'recovery-pending',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CURRENT_VARIABLES, VERSION_VARIABLES } from '#core/fleet/variables.js';
+import { KNOWN_VARIABLES, VERSION_VARIABLES } from '#core/fleet/variables.js';
 import { blocks, read } from '../markdown.js';
 import { INVENTORY, unadopted } from './samples.js';
 
@@ -7,7 +7,7 @@ const page = read('docs/reference/variables.md');
 
 test('the tables have every prefixed variable, in the form that test/compatibility/contract/record.mjs reads', () => {
   const listed = [...page.matchAll(/^\| `(\w+)` \| (?:all|cluster|host) /gm)].map(([, name]) => name);
-  const prefixed = [...CURRENT_VARIABLES].filter((name) => /^(?:fleet_role|github_runner)_/.test(name));
+  const prefixed = [...KNOWN_VARIABLES].filter((name) => /^(?:fleet_role|github_runner)_/.test(name));
   expect(listed.toSorted()).toEqual(prefixed.toSorted());
 });
 

@@ -47,25 +47,20 @@ export function separatorIn(env: Project['env']): string {
 }
 
 /**
- * The content of the override. With `entrypoint`, it also replaces the entrypoint of both services.
+ * The content of the override.
  *
  * `create_host_path: false` keeps Docker from replacing a lost role directory with an empty one. The collection's
  * projects do without it, because its playbook overwrites the file without that option, and Compose would recreate the
  * containers for the difference.
  */
-export function overrideText({ definitions, env }: Project, entrypoint?: string): string {
+function overrideText({ definitions, env }: Project): string {
   const mount = isCollectionEnv(env)
     ? `"./fleet-role.d:${ROLE_MOUNT}:ro"`
     : `{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
-  const services = Object.entries(definitions).map(([role, definition]) => {
-    const start = entrypoint === undefined ? '' : `    entrypoint: [${entrypoint}, ${role}]\n`;
-    return definition === null ? '' : `  ${definition.service}:\n${start}    volumes: [${mount}]\n`;
-  });
-  const purpose =
-    entrypoint === undefined
-      ? 'k3s starts only in the role that fleet-role.d names'
-      : 'both services start through the entrypoint in fleet-role.d';
-  return `# Written by fleet-role: ${purpose}.\nservices:\n${services.join('')}`;
+  const services = Object.values(definitions).map((each) =>
+    each === null ? '' : `  ${each.service}:\n    volumes: [${mount}]\n`,
+  );
+  return `# Written by fleet-role: k3s starts only in the role that fleet-role.d names.\nservices:\n${services.join('')}`;
 }
 
 /**

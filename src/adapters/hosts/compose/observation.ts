@@ -39,13 +39,7 @@ import { observeStorage } from './volumes/owning-role.js';
 
 type Probes = Readonly<Record<Role, Probe>>;
 
-/** `replacesEntrypoint`: installing the guards will replace an entrypoint that has none, so that is no obstacle. */
-export function buildObservation(
-  host: Host,
-  project: Project,
-  probeOutput: string,
-  replacesEntrypoint: boolean,
-): ReachedHost {
+export function buildObservation(host: Host, project: Project, probeOutput: string): ReachedHost {
   const { containers, files } = project;
   const probe = { server: parseProbe('server', probeOutput), agent: parseProbe('agent', probeOutput) };
   const services = { server: observeService(project, probe, 'server'), agent: observeService(project, probe, 'agent') };
@@ -67,8 +61,6 @@ export function buildObservation(
     missingServices: missingServices(host, project),
     roleFile: parseRoleFile(files.get('role')),
     ...observeGuards(project),
-    hasForeignGuards:
-      all.length > 0 && all.every(({ role }) => probe[role].enforcesRole && !probe[role].isOwnEntrypoint),
     serverLeftovers: serverLeftovers(host, project),
     trustedCa: currentProbe?.trustedCa,
     serverCa: probe.server.serverCa,
@@ -99,9 +91,7 @@ export function buildObservation(
     nodePasswords: listNodePasswords(all, probe),
     storage: whyUnknown === null && all.length > 0 ? observeStorage(project, services) : undefined,
     dataDir: CONTAINER_DATA_DIR,
-    obstacle:
-      explainUnchangeable(host, project, probe, replacesEntrypoint) ??
-      (hasNoDatastore ? missingPeerAddress(host, project) : null),
+    obstacle: explainUnchangeable(host, project, probe) ?? (hasNoDatastore ? missingPeerAddress(host, project) : null),
   };
 }
 
@@ -254,14 +244,14 @@ function listNodePasswords(containers: readonly Container[], probe: Probes): rea
 }
 
 /** Why no step can change this host, and the fix. Null if steps can. */
-function explainUnchangeable(host: Host, project: Project, probe: Probes, replacesEntrypoint: boolean): string | null {
+function explainUnchangeable(host: Host, project: Project, probe: Probes): string | null {
   const { definitions, composeError } = project;
   if (composeError !== null) return `The Compose project cannot be used: ${composeError}.`;
   // The services are unknown in this case, and that reason already has its own advice.
   if (explainMissedNode(host, project) !== null) return null;
   const all = listContainers(project);
   const unguarded = all.find((each) => !probe[each.role].enforcesRole);
-  if (!replacesEntrypoint && unguarded !== undefined) {
+  if (unguarded !== undefined) {
     // The collection's entrypoint sets k3s flags that fleet-role's lacks.
     const fix = project.belongsToCollection
       ? 'Update the collection exadev.github_runner to 2.34 or newer and run its playbook.'

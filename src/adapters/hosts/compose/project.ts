@@ -171,20 +171,6 @@ export function isMounted(container: Container | null, definition: Definition | 
   return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
 }
 
-/**
- * Whether `install-guards: always` may put fleet-role's entrypoint into this project. The collection sets k3s flags
- * inside its own entrypoint, so a server with ours would install Traefik, and could not join the others. Its projects
- * therefore only keep a replacement that an earlier release has put into effect.
- */
-export function mayReplaceEntrypoint(project: Project): boolean {
-  if (!project.belongsToCollection) return true;
-  const isInstalled = (each: Container | Definition | null): boolean => each?.entrypoint === INSTALLED_ENTRYPOINT;
-  const containers = listContainers(project);
-  return (
-    Object.values(project.definitions).some(isInstalled) && (containers.length === 0 || containers.some(isInstalled))
-  );
-}
-
 export function isUp(container: Container): boolean {
   return ['running', 'restarting', 'paused'].includes(container.state);
 }

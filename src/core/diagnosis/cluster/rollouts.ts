@@ -39,7 +39,7 @@ function describeUndrainedRestart({ isAdopted, state }: Facts): string {
 export const inactiveGuards: ClusterDetector = (facts) => {
   // Under systemd, the apply that installs the guards also activates them.
   const awaitsInstallation = ({ runsUnderSystemd, current }: HostFacts): boolean =>
-    runsUnderSystemd && current?.hasGuards === false && !facts.state.intent.skipGuards;
+    runsUnderSystemd && current?.hasGuards === false;
   // A host with a `pendingActivation` is left out, because this run's rollout restarts it.
   const hosts = facts.hosts.filter(
     (host) =>

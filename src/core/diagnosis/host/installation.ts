@@ -7,7 +7,6 @@ import {
   reinstallServer,
 } from '#core/fleet/tools/advice.js';
 import { toolOf } from '#core/fleet/tools/tools.js';
-import { optionNamed } from '#core/messages/option-names.js';
 import { type Advice, advise } from '#core/operations/advice.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import { APPLY, rejoin, STATUS } from '#core/operations/remedy.js';
@@ -80,7 +79,7 @@ function nameCommit({ state: { intent } }: Facts): string {
  * alone.
  */
 function canGuardAgent(facts: Facts, host: HostFacts): boolean {
-  if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(facts, host)) return false;
+  if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(host)) return false;
   return facts.isAdopted && !host.isMember && !host.hasServerData && !host.node?.ready && !host.isTakenOut;
 }
 
@@ -127,7 +126,7 @@ function adviseInstallingServer(facts: Facts, host: HostFacts): Advice {
   const warning = `Do not run your playbook yet: it ${risk} there.`;
   if (!facts.members.isApiUp) return advise(`${warning} Restore the cluster's API first.`);
   if (isFenced(host)) return adviseInstallingBehindFence(host);
-  if (canFenceBeforeInstallation(facts, host))
+  if (canFenceBeforeInstallation(host))
     return advise(`${warning} To fence the host and get the next step, run:`, APPLY);
   return adviseInstallingAsAgent(host, warning);
 }
@@ -145,8 +144,8 @@ function isFencedByThisRun(host: HostFacts): boolean {
  * systemd applies the guards' drop-in to a unit that is installed later, so a host without k3s can be fenced. A Compose
  * host needs its project for that. If the project is missing, the host's `obstacle` says so.
  */
-export function canFenceBeforeInstallation({ state }: Facts, { current }: HostFacts): boolean {
-  return current?.obstacle === null && !state.intent.skipGuards;
+export function canFenceBeforeInstallation({ current }: HostFacts): boolean {
+  return current?.obstacle === null;
 }
 
 function adviseInstallingBehindFence(host: HostFacts): Advice {
@@ -162,9 +161,8 @@ function adviseInstallingBehindFence(host: HostFacts): Advice {
 /** A host that cannot be fenced is installed as an agent, which cannot bootstrap a cluster, and is promoted later. */
 function adviseInstallingAsAgent(host: HostFacts, warning: string): Advice {
   const { name, current } = host;
-  const reason = current?.obstacle ?? `The ${optionNamed('install-guards')} is never.`;
   const text =
-    `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, or reduce ` +
+    `${warning} The host cannot be fenced. ${current?.obstacle} Swap ${name} with an agent in the inventory, or reduce ` +
     `the servers to an odd number without it. List a surviving server first, and commit. Then, and only in a clone that ` +
     `has that commit, install k3s. ${addAgentBeforeApply(host.host)} You can promote ${name} again after you run:`;
   return advise(text, declareRole(host, 'agent'), installK3s(host), APPLY);

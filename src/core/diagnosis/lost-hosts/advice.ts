@@ -177,8 +177,7 @@ function adviseMove(facts: Facts, host: HostFacts, successor: string): GiveUpAdv
   const others = otherDead.length === 0 ? '' : `${otherDead.join(', ')} must return, or be replaced in the same edit. `;
   // The inventory variable `voter_pinned` says that the host must stay a server, which contradicts its replacement.
   const isPinnedServer = host.host.pinned && host.desiredRole === 'server';
-  const pinVariable = PREFIX + (host.host.sources.has(`${PREFIX}voter_pinned`) ? 'voter_pinned' : 'server_pinned');
-  const unpin = isPinnedServer ? `remove its ${pinVariable} from the inventory and ` : '';
+  const unpin = isPinnedServer ? `remove its ${PREFIX}voter_pinned from the inventory and ` : '';
   const move = { kind: 'move', host: host.name, to: successor, lost: true } as const;
   const replace = introduceMove(facts.state.desired.cluster, move, 'replace it:', listLostInOneEdit(facts));
   return {

@@ -126,8 +126,7 @@ function rateFailedVoters({ hasQuorum, down, text, names }: FailedVoterSummary):
 /** One sentence for each node that is taken out, and one for each other kind of pending work. */
 function describePendingWork(facts: Facts, notes: readonly Note[]): readonly string[] {
   const sentences = listTakenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`);
-  const relevant = notes.filter(({ code }) => !(code === 'guards-not-in-force' && facts.state.intent.skipGuards));
-  for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
+  for (const [work, group] of Map.groupBy(notes, ({ code }) => PENDING[code])) {
     if (work === undefined) continue;
     // An upgrade can be unfinished although every node has had its turn.
     const names = [...new Set(group.flatMap(({ hosts }) => hosts))];

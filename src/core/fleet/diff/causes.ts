@@ -29,15 +29,8 @@ interface RevertedEdit {
 // Each edit costs one role assignment for the whole cluster. Above this limit, no single edit is named as the cause.
 const MAX_EDITS = 200;
 
-const ROLE_VARIABLES = [
-  ...HOST_ROLE_VARIABLES,
-  'node_role',
-  'bootstrap',
-  'node_mode',
-  'server_pinned',
-  'server_eligible',
-];
-const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode', 'server_pinned', 'server_eligible'];
+const ROLE_VARIABLES = [...HOST_ROLE_VARIABLES, 'node_role', 'bootstrap', 'node_mode'];
+const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode'];
 const ADDRESS_VARIABLES = ['node_address', 'node_name', 'tailnet_domain'];
 
 /** The cluster-wide variables that affect role assignment, each with its field in `ClusterSettings`. */

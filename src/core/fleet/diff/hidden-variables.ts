@@ -7,9 +7,8 @@ import type { Groups } from '#core/inventory/groups.js';
 import { findHiddenFiles, type HiddenFile, hostsOfTarget, variablesFiles } from '#core/inventory/variables-files.js';
 import { type Problem, warnAboutFile } from '#core/messages/problem.js';
 import { formatList } from '#core/text/lists.js';
-import { DEPRECATED_NAMES } from '../deprecated.js';
 import type { Cluster, Fleet } from '../fleet.js';
-import { ENABLED, PREFIX } from '../variables.js';
+import { PREFIX } from '../variables.js';
 
 /** Warns about each file that the edit hides. `base` and `head` are the paths of the variables files in each commit. */
 export function withHiddenFileWarnings(fleet: Fleet, base: readonly string[], head: readonly string[]): Fleet {
@@ -49,7 +48,7 @@ export function withHiddenFileProblems(cluster: Cluster, groups: Groups, reader:
 
 /** The switch of the collection's role controller counts, because it is the default of `fleet_role_enabled`. */
 function controlsFleetRole(name: string): boolean {
-  return name.startsWith('fleet_role_') || [`${PREFIX}role_controller`, DEPRECATED_NAMES.get(ENABLED)].includes(name);
+  return name.startsWith('fleet_role_') || name === `${PREFIX}role_controller`;
 }
 
 function describeHidden({ file, hiddenBy }: HiddenFile, lost: readonly string[]): string {

@@ -1,6 +1,5 @@
 // Compares the variables of one host in two commits, and words a difference as the cause of a change.
 
-import { DEPRECATED_NAMES } from '../deprecated.js';
 import type { Host, Source } from '../fleet.js';
 import { ENDPOINT_VARIABLES, FLAG_VARIABLES, PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Cause } from './change.js';
@@ -52,8 +51,6 @@ function listSourceNames(short: string, before: Host, after: Host): readonly str
     FLAG_VARIABLES.includes(short);
   if (isFullName) return [short];
   const prefixed = PREFIX + short;
-  const deprecated = DEPRECATED_NAMES.get(prefixed);
-  if (deprecated !== undefined) return [prefixed, deprecated];
   const fallback = FALLBACK_VARIABLES[short];
   if (fallback === undefined || !after.sources.has(ROLE_SOURCE)) return [prefixed];
   const isFallbackOverridden = before.sources.has(prefixed) && after.sources.has(prefixed);

@@ -191,7 +191,7 @@ function findWholeClusterGroup({ groups }: Inventory, servers: readonly string[]
 }
 
 /** The nearest common ancestor of these groups; null if that is `all`. */
-export function findSharedParent({ groups }: Inventory, names: readonly string[]): string | null {
+function findSharedParent({ groups }: Inventory, names: readonly string[]): string | null {
   const [first, ...others] = names.map((name) => groups.ancestorsOf(name));
   return [...(first ?? [])].find((name) => others.every((above) => above.has(name))) ?? null;
 }

@@ -8,11 +8,10 @@
 // inventory.
 
 import type { Inventory } from '#core/inventory/inventory.js';
-import { usesDeprecatedController } from '../deprecated.js';
-import { byRoleGroups, findSharedParent, type NamedGroups } from './by-role-groups.js';
+import { byRoleGroups, type NamedGroups } from './by-role-groups.js';
 import { byControlNodes, byRoleVariables, separateClusters } from './by-role-variables.js';
-import { byHostOrder, COLLECTION_GROUP, findCollectionGroups, usesCollection } from './collection-groups.js';
-import { type DiscoveredCluster, describeRoles, inGroups, missingGroup } from './discovered-cluster.js';
+import { byHostOrder, findCollectionGroups, usesCollection } from './collection-groups.js';
+import { type DiscoveredCluster, missingGroup } from './discovered-cluster.js';
 import { findRoleGroups } from './find-role-groups.js';
 import { isClusterName, parseRoleGroupName } from './group-names.js';
 import { pinnedClusters } from './pinned-clusters.js';
@@ -20,16 +19,14 @@ import { type Pins, readPins } from './pins.js';
 
 /** Inputs that override discovery. */
 export interface GroupInputs extends NamedGroups {
-  /** The deprecated input `layout`, which `byFixedLayout` applies. Absent means `auto`. */
-  readonly layout?: 'auto' | 'ordered' | 'groups';
   /** Used if the inventory has no pins of its own. */
   readonly defaultPins?: Pins;
 }
 
 /** An inventory's clusters: from the inputs that assign roles, or else from its pins, or else by discovery. */
 export function findClusters(inventory: Inventory, inputs: GroupInputs): readonly DiscoveredCluster[] {
-  const { clusterGroups, serverGroups, agentGroups, layout = 'auto' } = inputs;
-  const doInputsAssignRoles = serverGroups.length > 0 || agentGroups.length > 0 || layout !== 'auto';
+  const { clusterGroups, serverGroups, agentGroups } = inputs;
+  const doInputsAssignRoles = serverGroups.length > 0 || agentGroups.length > 0;
   const pins = doInputsAssignRoles ? null : (readPins(inventory) ?? inputs.defaultPins ?? null);
   if (pins === null) return discover(inventory, inputs);
   return pinnedClusters(inventory, pins, clusterGroups, discoverWithoutPins) ?? discover(inventory, inputs);
@@ -42,9 +39,6 @@ export function discoverWithoutPins(inventory: Inventory): readonly DiscoveredCl
 
 /** The first method that applies decides, so they are ordered from the most explicit evidence to the least. */
 function discover(inventory: Inventory, given: GroupInputs): readonly DiscoveredCluster[] {
-  const fixed = byFixedLayout(inventory, given);
-  if (fixed !== null) return fixed;
-
   const inputs = withNamedGroups(inventory, given);
   if (inputs.serverGroups.length > 0) {
     return findExplicitScopes(inventory, inputs).map((scope) =>
@@ -79,36 +73,6 @@ function discoverInGroup(
   const hasServerGroups = findRoleGroups(inventory, 'server', name).length > 0;
   if (!hasServerGroups && usesCollection(inventory, name)) return byHostOrder(inventory, name);
   return byRoleGroups(inventory, inputs, name);
-}
-
-/**
- * Clusters by fixed group names, for the deprecated `layout` input and controller variable. Discovery could assign
- * other roles to such an inventory. Null when discovery applies.
- */
-function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly DiscoveredCluster[] | null {
-  const { layout = 'auto', clusterGroups } = inputs;
-  if (layout === 'auto' && !usesDeprecatedController(inventory)) return null;
-  const exists = (name: string): boolean => inventory.groups.get(name) !== undefined;
-  const names = clusterGroups.length > 0 ? clusterGroups : [COLLECTION_GROUP];
-  const looksOrdered = inputs.serverGroups.length === 0 && names.some(exists);
-  if (layout === 'ordered' || (layout === 'auto' && looksOrdered)) {
-    return names.map((name) =>
-      exists(name) ? byHostOrder(inventory, name) : missingGroup(inventory, name, 'cluster-groups'),
-    );
-  }
-  const orDefault = (given: readonly string[], defaults: readonly string[]): readonly string[] =>
-    given.length > 0 ? given : defaults.filter(exists).slice(0, 1);
-  const serverGroups = orDefault(inputs.serverGroups, ['server', 'master']);
-  const agentGroups = orDefault(inputs.agentGroups, ['agent', 'node']);
-  if (serverGroups.length === 0 && layout === 'groups') return [missingGroup(inventory, 'server', 'layout')];
-  if (serverGroups.length !== 1 || names.length > 1) return null;
-  const found = byRoleGroups(inventory, { clusterGroups, serverGroups, agentGroups }, null);
-  const name = findSharedParent(inventory, [...serverGroups, ...agentGroups]) ?? names[0] ?? COLLECTION_GROUP;
-  if (agentGroups.length > 0) return [{ ...found, name }];
-  // With fixed names, no host is an agent without an agent group, so the agents that discovery added are dropped.
-  const servers = found.members.filter(({ role }) => role === 'server');
-  const discoverySummary = found.discoverySummary && describeRoles([servers.length, inGroups(serverGroups)]);
-  return [{ ...found, name, members: servers, pin: { servers: serverGroups }, discoverySummary }];
 }
 
 /**

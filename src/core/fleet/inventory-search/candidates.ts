@@ -3,11 +3,10 @@
 
 import { CommitReader } from '#core/inventory/commit-reader.js';
 import { Inventory } from '#core/inventory/inventory.js';
-import { type CommitFiles, folderOf, type InventorySource, isExample, normalizePath } from '#core/inventory/paths.js';
+import { type CommitFiles, type InventorySource, isExample, normalizePath } from '#core/inventory/paths.js';
 import { mayBeInventory } from '#core/inventory/search-rounds.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
 import { filesToRead } from '#core/inventory/variables-files.js';
-import { usesDeprecatedController } from '../deprecated.js';
 import { withHiddenFileProblems } from '../diff/hidden-variables.js';
 import type { GroupInputs } from '../discovery/find-clusters.js';
 import { isK3sName } from '../discovery/group-names.js';
@@ -71,7 +70,7 @@ export async function scanSources(
   let unclear: Candidate | null = null;
   for (const location of places) {
     if (areGuesses && !mayBeInventory(contents.get(location.path))) continue;
-    const inventory = parseInventory(location, reader, playbookDir, tree);
+    const inventory = new Inventory(location.files, reader, playbookDir, tree);
     const hasHosts = inventory.groups.hosts.size > 0;
     if (!areGuesses || hasHosts) plausible.push(location);
     const declared = declareClusters(inventory, inputs);
@@ -89,20 +88,6 @@ export async function scanSources(
     else if (hasHosts && (unclear === null || (hasK3sGroup(candidate) && !hasK3sGroup(unclear)))) unclear = candidate;
   }
   return { found, broken, unclear, paths: filesToRead(files.entries, plausible, playbookDir) };
-}
-
-function parseInventory(
-  { path, files }: InventorySource,
-  reader: CommitReader,
-  playbookDir: string | null,
-  tree: string[],
-): Inventory {
-  const inventory = new Inventory(files, reader, playbookDir, tree);
-  if (playbookDir !== null || !usesDeprecatedController(inventory)) return inventory;
-  // This inventory was written for a release that did not detect the playbook directory. The variables there could
-  // change its roles, so only those beside the inventory are read.
-  const isFile = files.includes(path);
-  return new Inventory(files, reader, isFile ? folderOf(path) : path);
 }
 
 /** Other YAML files, such as Helm values, also have keys like `server` and `hosts`. */

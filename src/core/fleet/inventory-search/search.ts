@@ -10,7 +10,6 @@ import { type CommitFiles, type InventorySource, inventoryAt, isExample } from '
 import { configPaths, describeSkipped, type SearchRounds, searchRounds } from '#core/inventory/search-rounds.js';
 import { bareOptionValue, option, optionNoun } from '#core/messages/option-names.js';
 import type { Problem, Warning } from '#core/messages/problem.js';
-import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from '../deprecated.js';
 import { isK3sName, parseRoleGroupName } from '../discovery/group-names.js';
 import { hasEnabledCluster } from '../fleet.js';
 import { ENABLED, PINS } from '../variables.js';
@@ -152,8 +151,6 @@ class InventorySearch {
     for (const round of ROUNDS) {
       const result = await this.#scan(round, sources[round]);
       this.scanned.set(round, result);
-      const fixedPath = this.#findFixedPath(result);
-      if (fixedPath !== undefined) return readInventoryAt(this.#files, this.#inputs, fixedPath);
       const best = bestCandidates(result.found);
       const [first] = best;
       if (first === undefined) {
@@ -182,12 +179,6 @@ class InventorySearch {
     const real = await this.#findOnlyEnabled();
     const enablingFile = findEnablingFile(example);
     return real === null || enablingFile === null || enablingFile !== findEnablingFile(real);
-  }
-
-  /** An inventory with the deprecated controller variable is found where the release that it was written for looked. */
-  #findFixedPath({ found }: ScanResult): string | undefined {
-    if (!found.some(({ inventory }) => usesDeprecatedController(inventory))) return undefined;
-    return FIXED_INVENTORY_PATHS.find((path) => inventoryAt(this.#files.entries, path) !== null);
   }
 
   /**

@@ -2,7 +2,6 @@ import { isTemplate } from '#core/inventory/templates.js';
 import { commandFor } from '#core/messages/option-names.js';
 import type { SourceLocation, Warning } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
-import { DEPRECATED_NAMES } from '../deprecated.js';
 import type { Host, Source } from '../fleet.js';
 import { ENABLED, PREFIX, ROLE_SOURCE } from '../variables.js';
 
@@ -55,15 +54,9 @@ export function losesOverride(host: Declared): boolean {
   return isCollectionComposeHost(host) && !isOverrideListedByPlaybook(host);
 }
 
-/** The name of the variable that enables fleet-role for this host. */
-function findSwitchVariable({ sources }: Declared): string {
-  const deprecated = DEPRECATED_NAMES.get(ENABLED) ?? ENABLED;
-  return sources.has(deprecated) ? deprecated : ENABLED;
-}
-
 /** The template for `compose_files`: the list that `own` evaluates to, and the override while fleet-role is enabled. */
-export function composeFilesTemplate(host: Declared, own?: string): string {
-  const override = `['${OVERRIDE}'] if ${findSwitchVariable(host)} | default(false) | bool else []`;
+export function composeFilesTemplate(own?: string): string {
+  const override = `['${OVERRIDE}'] if ${ENABLED} | default(false) | bool else []`;
   return own === undefined ? `{{ ${override} }}` : `{{ ${own} + (${override}) }}`;
 }
 
@@ -86,8 +79,7 @@ interface OverrideEdit {
 
 function buildEdit(host: Declared): Omit<OverrideEdit, 'hosts'> {
   const list = host.sources.get(COMPOSE_FILES);
-  const switchVariable = findSwitchVariable(host);
-  const switchSource = host.sources.get(switchVariable);
+  const switchSource = host.sources.get(ENABLED);
   const locate = (source: Source | undefined): SourceLocation => ({
     file: source?.file ?? null,
     line: source?.line ?? null,
@@ -95,13 +87,13 @@ function buildEdit(host: Declared): Omit<OverrideEdit, 'hosts'> {
   // The list has the override, but the condition around it is false. That happens with a value such as `y`, which
   // Ansible's bool filter reads as false although it is true elsewhere.
   if (list?.value.includes(OVERRIDE))
-    return { kind: 'enable', location: locate(switchSource), instruction: `Set ${switchVariable} to true.` };
+    return { kind: 'enable', location: locate(switchSource), instruction: `Set ${ENABLED} to true.` };
 
   const target = list ?? switchSource;
   const location = locate(target);
   const isIni = /^(?:group|host) /.test(target?.source ?? '') && !/\.(?:ya?ml|json)$/.test(location.file ?? '');
   const assign = (own?: string): string =>
-    `${COMPOSE_FILES}${isIni ? '=' : ': '}${JSON.stringify(composeFilesTemplate(host, own))}`;
+    `${COMPOSE_FILES}${isIni ? '=' : ': '}${JSON.stringify(composeFilesTemplate(own))}`;
   if (list === undefined) {
     const instruction = `Run ${commandFor('init')}, or add this next to ${ENABLED}:`;
     return { kind: 'add', location, instruction, line: assign() };

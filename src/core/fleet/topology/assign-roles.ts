@@ -1,7 +1,6 @@
 // Decides which hosts of a cluster are servers. Where no group or variable gives a role, host order does. For example,
 // of four hosts without a role, the first three become servers, and the first of those bootstraps the cluster.
 
-import { impliedRoles } from '../deprecated.js';
 import type { ClusterSettings, Role } from '../fleet.js';
 import type { RoleInput } from './declared-host.js';
 
@@ -22,9 +21,9 @@ export interface Roles<H extends RoleInput> {
  */
 export function assignRoles<H extends RoleInput>(hosts: readonly H[], settings: ClusterSettings): Roles<H> {
   const forced = new Map<string, Role>();
-  const impliedRole = impliedRoles(hosts, settings.isEnabled);
   for (const host of hosts) {
-    const role = host.nodeRole ?? (host.declaredBootstrap === true ? 'server' : impliedRole(host));
+    const defaultRole = host.runtime === 'native' ? 'agent' : null;
+    const role = host.nodeRole ?? (host.declaredBootstrap === true ? 'server' : defaultRole);
     if (role !== null) forced.set(host.name, role);
   }
   const free = hosts.filter((host) => !forced.has(host.name));

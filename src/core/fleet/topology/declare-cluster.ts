@@ -1,7 +1,6 @@
 // Completes a cluster once its hosts have been read: it assigns the roles, chooses each host's join URL, and validates it.
 
 import type { Problem, Warning } from '#core/messages/problem.js';
-import { deprecationWarnings } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { Cluster, ClusterSettings, Host } from '../fleet.js';
 import { formatJoinUrl } from '../join-urls.js';
@@ -35,7 +34,7 @@ export function declareCluster(
   const { bootstrap } = roles;
   const joining: Joining = { bootstrap, port: apiPort.port };
   const serverAddresses = declared
-    .filter((host) => servers.includes(host) || isStandby(host))
+    .filter((host) => servers.includes(host) || host.eligible === true)
     .map(({ address }) => address);
   const hosts = declared.map((host): Host => {
     const { read, ...described } = host;
@@ -65,7 +64,6 @@ export function declareCluster(
     ...evenServers(found, servers),
     ...apiPort.warnings,
     ...connectionWarnings(declared),
-    ...deprecationWarnings(declared),
     ...collectionWarnings(declared, hosts, settings),
     ...(settings.isEnabled ? droppedOverrideWarnings(declared) : []),
   ];
@@ -88,11 +86,6 @@ export function declareCluster(
     hosts,
   };
   return settings.isEnabled ? asEnabled(cluster) : cluster;
-}
-
-/** A host that the collection's role controller may promote. The deprecated variable does not make a host one. */
-function isStandby({ eligible, sources }: DeclaredHost): boolean {
-  return eligible === true && sources.has(`${PREFIX}voter_eligible`);
 }
 
 /** What the default join URLs of a cluster depend on. */

@@ -5,7 +5,6 @@
 // exadev.github_runner, host order gives the role, k3s runs under Compose, and the node name is the inventory name.
 
 import type { Inventory, Variable } from '#core/inventory/inventory.js';
-import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
 import { type ClusterSettings, type Host, ROLES, type Source, type ToolName } from '../fleet.js';
 import { listHostAliases, readOtherAddresses } from '../host-aliases.js';
@@ -13,10 +12,9 @@ import { parseJoinUrl } from '../join-urls.js';
 import { COMPOSE_FILES } from '../tools/collection-override.js';
 import { readToken } from '../tools/token.js';
 import { VariableReader } from '../variable-reader.js';
-import { isKnownVariable, LOST_HOSTS, PREVIOUS_NAME, ROLE_SOURCE, sourceOf } from '../variables.js';
+import { ENDPOINT_VARIABLES, isKnownVariable, LOST_HOSTS, PREVIOUS_NAME, ROLE_SOURCE, sourceOf } from '../variables.js';
 import { readConnection } from './connection.js';
 import {
-  endpointVariable,
   findExternalDatabase,
   prefixed,
   readAddress,
@@ -24,10 +22,8 @@ import {
   readComposeProject,
   readEndpoint,
   readEtcdLan,
-  readFlag,
   readHeadscale,
   readProvisioning,
-  readRuntime,
   readServerUrl,
   readTlsSans,
   readVersion,
@@ -35,10 +31,7 @@ import {
 import { isOn, type K3sSetting, readAgentServer, readK3sSettings } from './k3s-settings.js';
 
 /** The fields that role assignment uses. `Host` also has them, so assignment can be rerun on hypothetical edits. */
-export type RoleInput = Pick<
-  Host,
-  'name' | 'nodeRole' | 'declaredBootstrap' | 'serverUrl' | 'runtime' | 'eligible' | 'pinned' | 'sources'
->;
+export type RoleInput = Pick<Host, 'name' | 'nodeRole' | 'declaredBootstrap' | 'serverUrl' | 'runtime'>;
 
 /** A host as its variables describe it, before role assignment. */
 export interface DeclaredHost extends RoleInput, HostProperties {
@@ -118,7 +111,8 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
   const isGroupsLayout = member.role !== null;
   const connection = readConnection(connectionReader);
   const nodeName = reader.text(prefixed('node_name')) ?? (isGroupsLayout ? null : name);
-  const runtime = readRuntime(reader) ?? (isGroupsLayout ? 'native' : 'compose');
+  const runtime =
+    reader.choice(prefixed('node_mode'), ['compose', 'native']) ?? (isGroupsLayout ? 'native' : 'compose');
   // In the groups layout, addresses affect only what an apply writes, so their problems do not block a plan.
   const addressReader = isGroupsLayout ? connectionReader : reader;
   const address = readAddress(addressReader, nodeName, member.role, connection.host);
@@ -139,8 +133,8 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
     previousName: reader.text(PREVIOUS_NAME),
     address,
     otherAddresses: readOtherAddresses(inventory, name),
-    eligible: readFlag(reader, 'voter_eligible'),
-    pinned: readFlag(reader, 'voter_pinned') ?? false,
+    eligible: reader.boolean(prefixed('voter_eligible'), null),
+    pinned: reader.boolean(prefixed('voter_pinned'), false),
     runtime,
     tool,
     token: readToken(inventory, name),
@@ -148,7 +142,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
     // Managing systemd units requires root. Playbooks set `become` themselves, so inventories often omit it.
     connection: runtime === 'native' ? { ...connection, become: true } : connection,
     ...readComposeProject(connectionReader, composeFiles),
-    dataDir: readRenamed(reader, 'k3s_server_location', (each) => connectionReader.text(each)) ?? DEFAULT_DATA_DIR,
+    dataDir: connectionReader.text('k3s_server_location') ?? DEFAULT_DATA_DIR,
     headscale: readHeadscale(reader),
     etcdLan: readEtcdLan(lenientReader),
     k3sVersion: readVersion(inventory, reader),
@@ -157,7 +151,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
     sources: listSources(inventory, member),
     read: {
       endpoint,
-      endpointVariable: endpointVariable(reader),
+      endpointVariable: reader.nameOf(...ENDPOINT_VARIABLES),
       listenPort: k3s['https-listen-port'],
       tlsSans: readTlsSans(reader),
       lostHosts: reader.texts(LOST_HOSTS) ?? [],

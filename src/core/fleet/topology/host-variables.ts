@@ -1,7 +1,6 @@
 // Reads and validates the individual settings of a host for `declareHost`. An invalid value is recorded in the reader.
 
 import type { Inventory, Variable } from '#core/inventory/inventory.js';
-import { readRenamed } from '../deprecated.js';
 import type {
   ChecksumPin,
   ClusterSettings,
@@ -10,7 +9,6 @@ import type {
   Host,
   Provisioning,
   Role,
-  Runtime,
   ToolName,
 } from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-urls.js';
@@ -44,27 +42,15 @@ export const prefixed = (short: string): string => FULL_NAMES.get(short) ?? PREF
 
 export function readClusterSettings(reader: VariableReader, datastore: Datastore): ClusterSettings {
   // fleet-role's switch defaults to that of the collection's role controller.
-  const readSwitch = (variable: string): boolean =>
-    reader.boolean(variable, readFlag(reader, 'role_controller') ?? false);
+  const isControllerOn = reader.boolean(prefixed('role_controller'), false);
   return {
-    isEnabled: readRenamed(reader, ENABLED, readSwitch),
+    isEnabled: reader.boolean(ENABLED, isControllerOn),
     rollsOut: reader.boolean(ROLLOUT, false),
     upgradesOnApply: reader.boolean(UPGRADE, false),
     maxServers: reader.integer(prefixed('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
     apiPort: reader.integer(reader.nameOf(prefixed('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
     datastore,
   };
-}
-
-/** A boolean of the collection, under its current or its deprecated name; null if it is not set. */
-export function readFlag(reader: VariableReader, short: string): boolean | null {
-  return readRenamed(reader, prefixed(short), (variable) => reader.boolean(variable, null));
-}
-
-export function readRuntime(reader: VariableReader): Runtime | null {
-  return readRenamed(reader, prefixed('node_mode'), (variable) =>
-    reader.choice<Runtime>(variable, ['compose', 'native']),
-  );
 }
 
 export function readServerUrl(reader: VariableReader): string | null {
@@ -179,14 +165,9 @@ export function readVersion(inventory: Inventory, reader: VariableReader): Decla
   return { text: parseK3sVersion(text)?.text ?? text, variable, pin, ...reader.location(variable) };
 }
 
-/** Inventories with the deprecated controller variable predate the other names, and keep their join URLs. */
-export function endpointVariable(reader: VariableReader): string {
-  return reader.isSet(prefixed('controller')) ? 'api_endpoint' : reader.nameOf(...ENDPOINT_VARIABLES);
-}
-
 export function readEndpoint(reader: VariableReader): string | null {
   const endpoint = reader.matching(
-    endpointVariable(reader),
+    reader.nameOf(...ENDPOINT_VARIABLES),
     (text) => isJoinable(withoutBrackets(text)),
     'a hostname or an IP address, without a scheme or port',
   );

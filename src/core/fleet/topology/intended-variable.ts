@@ -1,6 +1,6 @@
 // Guesses which known variable an unknown name was meant to be, as `ansible_hots` is meant to be `ansible_host`.
 
-import { COLLECTION_VARIABLES, CURRENT_VARIABLES, ENABLED, isKnownVariable, PREFIX } from '../variables.js';
+import { COLLECTION_VARIABLES, KNOWN_VARIABLES, ENABLED, isKnownVariable, PREFIX } from '../variables.js';
 
 /** First words that are distinctive enough for a typo in them to be recognized. */
 const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
@@ -8,7 +8,6 @@ const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
 /** Shortened role variable names that are reported as misspellings. */
 const ABBREVIATIONS: Readonly<Record<string, string>> = {
   role: 'node_role',
-  controller: 'role_controller',
   eligible: 'voter_eligible',
   pinned: 'voter_pinned',
 };
@@ -23,7 +22,7 @@ export function intendedVariable(name: string): string | null {
 
 function completeMissingWord(name: string): string | null {
   if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name)) return PREFIX + name;
-  if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name)) return ENABLED;
+  if (/^(?:fleet[_-]?role[_-](?:enabled|controller)|github_runner_controller)$/.test(name)) return ENABLED;
   if (!name.startsWith('github_runner_')) return null;
   const written = name.replace(/^github_runner_(?:cluster_)?/, '');
   const short = ABBREVIATIONS[written] ?? written;
@@ -39,7 +38,7 @@ function correctOneTypo(name: string): string | null {
     if (name === `${known}s` && !name.startsWith('github_runner_')) return false;
     return isOneTypo(name, known);
   };
-  return [...CURRENT_VARIABLES].find(isIntended) ?? null;
+  return [...KNOWN_VARIABLES].find(isIntended) ?? null;
 }
 
 /** Whether the strings differ by at most one insertion, deletion, substitution or adjacent transposition. */

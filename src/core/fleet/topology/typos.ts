@@ -5,12 +5,14 @@ import { isMalformedIp } from '../join-urls.js';
 import { isFreeForm, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 import { intendedVariable, isOneTypo } from './intended-variable.js';
+import { removedVariables } from './removed-variables.js';
 import { mergeByLocation } from './validate.js';
 
 // Mistakes that Ansible accepts, and that would produce a plausible but wrong plan.
 
 export function typoProblems(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Problem[] {
   return mergeByLocation([
+    ...hosts.flatMap(removedVariables),
     ...misspeltVariables(inventory, hosts),
     ...hosts.flatMap(variableAsHost),
     ...hosts.flatMap(malformedAddress),

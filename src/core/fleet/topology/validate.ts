@@ -1,6 +1,5 @@
 import { show } from '#core/inventory/value.js';
 import type { Problem, ProblemCode } from '#core/messages/problem.js';
-import { isPinActive } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { ClusterSettings, Role } from '../fleet.js';
 import { isLoopback, parseJoinUrl } from '../join-urls.js';
@@ -38,7 +37,7 @@ export function mergeByLocation(problems: readonly Problem[]): readonly Problem[
 
 /** The variables that can set each cluster-wide setting. */
 const SETTINGS: { readonly [K in keyof ClusterSettings]: readonly string[] } = {
-  isEnabled: [ENABLED, `${PREFIX}role_controller`, `${PREFIX}controller`],
+  isEnabled: [ENABLED, `${PREFIX}role_controller`],
   rollsOut: [ROLLOUT],
   upgradesOnApply: [UPGRADE],
   maxServers: [`${PREFIX}max_servers`],
@@ -87,11 +86,10 @@ function bootstrapProblems({ declared }: Outcome): readonly Problem[] {
 
 function serverProblems({ found, declared, settings, roles, servers }: Outcome): readonly Problem[] {
   const problems = declared
-    .filter((host) => isPinActive(host, settings.isEnabled) && roles.get(host.name) === 'agent')
+    .filter((host) => host.pinned && roles.get(host.name) === 'agent')
     .map((host) => {
-      const variable = host.sources.has(`${PREFIX}voter_pinned`) ? 'voter_pinned' : 'server_pinned';
-      const message = `${host.name} would become an agent, but ${PREFIX}${variable} says that it must stay a server. Make it a server again, or remove that variable.`;
-      return problemAtVariable(host, 'pinned-agent', variable, message);
+      const message = `${host.name} would become an agent, but ${PREFIX}voter_pinned says that it must stay a server. Make it a server again, or remove that variable.`;
+      return problemAtVariable(host, 'pinned-agent', 'voter_pinned', message);
     });
   const last = servers.at(-1);
   if (last === undefined && !declared.every((host) => host.serverUrl !== null)) {

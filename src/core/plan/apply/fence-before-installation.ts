@@ -13,7 +13,7 @@ export function planFencesBeforeInstallation(facts: Facts): readonly Step[] {
   if (!facts.members.isApiUp) return [];
   const steps: Step[] = [];
   for (const host of facts.hosts) {
-    if (!needsGuardsBeforeInstallation(facts, host) || !canFenceBeforeInstallation(facts, host)) continue;
+    if (!needsGuardsBeforeInstallation(facts, host) || !canFenceBeforeInstallation(host)) continue;
     const isServer = host.desiredRole === 'server';
     const role = isServer ? 'nobody' : 'agent';
     const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;

@@ -30,7 +30,7 @@ export function planFileUpdates(facts: Facts, host: HostFacts): readonly Step[] 
 }
 
 function installGuards({ state }: Facts, host: HostFacts, current: ReachedHost): Step | null {
-  if (current.hasGuards || state.intent.skipGuards) return null;
+  if (current.hasGuards) return null;
   // Intact guards from an earlier release of fleet-role are not drift.
   if (current.hasEarlierGuards && isDriftCheck(state.intent)) return null;
   const why = current.hasEarlierGuards

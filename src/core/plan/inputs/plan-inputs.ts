@@ -17,6 +17,8 @@ export interface Base {
   readonly fleet: Fleet | null;
   /** Why the base cannot be read; null if it can, or if there is no base. */
   readonly unreadable: string | null;
+  /** Set if the reason is a variable that only an earlier release read. */
+  readonly removedName?: string;
 }
 
 /** The part of a cluster's plan that comes from the inventory. */

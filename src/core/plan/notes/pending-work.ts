@@ -128,9 +128,9 @@ function outsideRejoinNote({ state }: Facts, { name }: HostFacts, cause: string)
   return { code: 'pending-change', message, hosts: [name] };
 }
 
-function outdatedGuards({ hosts, state }: Facts): readonly Note[] {
+function outdatedGuards({ hosts }: Facts): readonly Note[] {
   const names = hosts.filter(({ current }) => current?.hasEarlierGuards).map(({ name }) => name);
-  if (names.length === 0 || state.intent.skipGuards) return [];
+  if (names.length === 0) return [];
   const message = `The guards on ${names.join(', ')} are intact, but from an earlier release of fleet-role. The next apply updates them without a restart.`;
   return [{ code: 'guards-outdated', message, hosts: names }];
 }

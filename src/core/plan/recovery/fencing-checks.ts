@@ -2,7 +2,6 @@ import { powerOff } from '#core/diagnosis/advice/manual-actions.js';
 import { findingToNotice } from '#core/diagnosis/finding.js';
 import { explainRenamedHost } from '#core/diagnosis/node-names/conflicts.js';
 import { adviseUnlistedApi, adviseUnlistedMajority } from '#core/diagnosis/outage/former-servers.js';
-import { bareOption, optionNoun } from '#core/messages/option-names.js';
 import { inlineCommands } from '#core/operations/advice.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import { MANUAL, quoteCommands, type RemedyAction } from '#core/operations/remedy.js';
@@ -77,10 +76,6 @@ function requireForce(facts: Facts, host: HostFacts, forced: readonly RemedyActi
 
 function checkCanBeFenced(facts: Facts, host: HostFacts, forced: readonly RemedyAction[]): readonly Refusal[] {
   if (!host.isProvisioned) return [];
-  if (facts.state.intent.skipGuards && host.service('server')?.guarded === false) {
-    const text = `${host.name} cannot be fenced because ${bareOption('install-guards')} is never. Remove that ${optionNoun()}.`;
-    return refuseReset('guards', [host], text);
-  }
   const refusals = checkAccess(facts, host);
   // With a name conflict, the machine that answers may be another one, which has to keep running.
   return facts.nodeMapping.conflicts.has(host.name) ? refusals : offerPowerOff(host, refusals, forced);

@@ -9,24 +9,22 @@ import { isWritable } from './access.js';
 // later apply does it to a superseded server, such as one that was powered off during the recovery.
 
 /** Fences and stops a server without a drain. The result is empty once it is both. */
-export function planShutdown({ state }: Facts, host: HostFacts, why: string): readonly Step[] {
+export function planShutdown(host: HostFacts, why: string): readonly Step[] {
   const { current } = host;
   const server = host.service('server');
   if (current === null || server === null || server.state === 'absent') return [];
-  const { skipGuards } = state.intent;
   const steps: Step[] = [];
-  if (!current.hasGuards && !skipGuards) steps.push(step(host, { action: 'install-guards' }, why));
+  if (!current.hasGuards) steps.push(step(host, { action: 'install-guards' }, why));
   if (!host.hasFenceFile) steps.push(step(host, { action: 'write-role', role: 'nobody' }, why));
 
-  const activatesGuards = !server.guarded && !skipGuards;
-  if (activatesGuards) {
+  if (!server.guarded) {
     // Whether new guards need a restart is observed after they are installed.
     if (!current.hasGuards) return steps;
     steps.push(step(host, { action: 'restart-service', role: 'server' }, why));
   }
   // A unit that its guards skipped has no process, and a stop does not change its state.
   const isDown = server.state === 'stopped' || (server.state === 'held' && host.runsUnderSystemd);
-  if (activatesGuards || !isDown) steps.push(step(host, { action: 'stop-service', role: 'server' }, why));
+  if (!server.guarded || !isDown) steps.push(step(host, { action: 'stop-service', role: 'server' }, why));
   if (host.isUp('agent')) steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
   return steps;
 }
@@ -46,6 +44,6 @@ export function planSuperseded(facts: Facts): readonly Step[] {
   const hosts = facts.hosts.filter(
     (host) => host.isSuperseded && host.member === 'none' && isWritable(host) && identityBlocker(facts, host) === null,
   );
-  const shutdown = hosts.flatMap((host) => planShutdown(facts, host, why));
+  const shutdown = hosts.flatMap((host) => planShutdown(host, why));
   return shutdown.length > 0 ? shutdown : hosts.map((host) => step(host, { action: 'set-datastore-aside' }, why));
 }

@@ -102,7 +102,7 @@ function planControlPlane(
     !isReset || (!facts.members.recoveries.isCurrent(host.name) && !host.isMember);
   const shutdown = facts.hosts
     .filter((host) => isWritable(host) && mayBeServer(host) && isOld(host))
-    .flatMap((host) => planShutdown(facts, host, 'No server of the old cluster may run.'));
+    .flatMap((host) => planShutdown(host, 'No server of the old cluster may run.'));
   if (shutdown.length > 0) return runSteps(shutdown);
 
   if (!isReset) {

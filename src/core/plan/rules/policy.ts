@@ -1,18 +1,16 @@
-import { bareOption, optionNoun, optionValue } from '#core/messages/option-names.js';
+import { optionValue } from '#core/messages/option-names.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import { APPLY, quoteCommands, remedyOf } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isGivenUp } from '#core/state/lost-hosts/absence.js';
 
-/** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
+/** Refuses the role and membership changes that the run's review does not include. */
 export function checkPolicies(facts: Facts): readonly Refusal[] {
   const { state, hosts, members } = facts;
-  if (state.intent.review === undefined && !state.intent.skipGuards) return [];
+  if (state.intent.review === undefined) return [];
   if (!state.observed.isLive || !members.isApiUp) return [];
-  return hosts
-    .filter(changesRoleOrMembership)
-    .flatMap((host) => checkReviewed(facts, host) ?? checkGuardsActive(facts, host) ?? []);
+  return hosts.filter(changesRoleOrMembership).flatMap((host) => checkReviewed(facts, host) ?? []);
 }
 
 /** The plan of a merged pull request must have shown the change, and that the host is treated as lost if it is. */
@@ -34,13 +32,6 @@ function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
   return { ...refusal, message };
 }
 
-/** A role change needs the guards. If fleet-role may not install them, they must be active already. */
-function checkGuardsActive({ state }: Facts, host: HostFacts): Refusal | null {
-  if (!state.intent.skipGuards || !lacksGuards(host)) return null;
-  const message = `${describeChange(host)}, but its guards are not active and ${bareOption('install-guards')} is never. Activate the guards, or remove that ${optionNoun()}.`;
-  return { code: 'guards', message, hosts: [host.name] };
-}
-
 function describeChange({ name, desiredRole }: HostFacts): string {
   const change = desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`;
   return `${name} would ${change}`;
@@ -59,12 +50,4 @@ function changesRoleOrMembership(host: HostFacts): boolean {
   // A running server is not listed as a member on SQLite, or while the member list is unavailable.
   const isUnlistedServer = host.isUp('server') && (host.isOnSqlite || host.member === 'unknown');
   return !host.isMember && !isUnlistedServer;
-}
-
-function lacksGuards(host: HostFacts): boolean {
-  const services = [host.service('server'), host.service('agent')];
-  return (
-    host.current?.hasGuards === false ||
-    services.some((service) => service !== null && service.state !== 'absent' && !service.guarded)
-  );
 }

@@ -271,11 +271,6 @@ export interface ReachedHost {
    */
   readonly hasEarlierGuards?: boolean | undefined;
   /**
-   * Compose: every container has an entrypoint from another source that enforces the role file. fleet-role does not
-   * replace such an entrypoint with its own.
-   */
-  readonly hasForeignGuards?: boolean;
-  /**
    * How the guards differ from those of every release, in clauses such as "PATH is missing". A drift report lists them.
    */
   readonly guardDifferences?: readonly string[] | undefined;

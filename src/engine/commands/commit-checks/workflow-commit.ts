@@ -9,7 +9,7 @@ import type { AssessOptions } from '#engine/reconcile/assess/assess.js';
 import type { Fleets } from '#engine/revisions/read-fleets.js';
 import type { Io } from '../invocation/io.js';
 
-export type CommitRules = Pick<AssessOptions, 'mayBeSuperseded' | 'reviewRequirement'>;
+export type CommitRules = Pick<AssessOptions, 'mayBeSuperseded' | 'isPush' | 'reviewRequirement'>;
 
 const OUTSIDE_WORKFLOW = unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
 
@@ -18,10 +18,11 @@ export function chooseCommitRules(settings: Settings, event: RunContext, io: Io,
   const isApply = run === 'apply' && access === 'writes' && !isDestructive;
   const mayBeSuperseded = (isApply || run === 'rejoin') && settings.ref === null && event.checkCommit === head.commit;
 
+  const isPush = io.env.GITHUB_EVENT_NAME === 'push';
   const isOnlyForMerges = settings.requireReviewedPlan === 'merges';
   const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
-  if (!isApply || !settings.requireReviewedPlan || isExempt) return { mayBeSuperseded };
+  if (!isApply || !settings.requireReviewedPlan || isExempt) return { mayBeSuperseded, isPush };
   const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
-  const listEarlierRuns = io.env.GITHUB_EVENT_NAME === 'push' ? io.listEarlierRuns : undefined;
-  return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
+  const listEarlierRuns = isPush ? io.listEarlierRuns : undefined;
+  return { mayBeSuperseded, isPush, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
 }

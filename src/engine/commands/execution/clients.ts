@@ -69,7 +69,6 @@ function openHosts({ settings, event, io, intent }: CommandContext, { timeAsleep
     onSecretFiles: io.onSecretFiles,
   });
   return createHosts(connector, {
-    replaceEntrypoint: settings.installGuards === 'always',
     isStatus: COMMANDS[event.mode].report === 'status',
     releases: openReleases(settings.k3sMirror ?? undefined, io.signal),
     findsOwnMachine: settings.command !== null,

@@ -70,12 +70,9 @@ function createInputs(settings: Settings, event: RunContext, io: Io, { head, bas
 }
 
 export function createIntent(settings: Settings, run: Pick<Intent, 'mode' | 'head' | 'repository'>, io: Io): Intent {
-  const skipGuards = settings.installGuards === 'never';
-  // A run that may not install the guards rolls out nothing.
-  const rollout = skipGuards ? 'none' : settings.rollout;
+  const { rollout } = settings;
   return {
     ...run,
-    skipGuards,
     rollout: rollout === 'servers' || rollout === 'all',
     rolloutAgents: rollout === 'all',
     skipsRollout: rollout === 'none',

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import type { OpenCheckRun } from '#adapters/github/abandoned-check-run.js';
 import { type Payload, readEvent } from '#adapters/github/events.js';
-import { isOnRunner, maskSecret, processLogger, terminalOptions } from '#adapters/github/logger.js';
+import { maskSecret, processLogger, terminalOptions } from '#adapters/github/logger.js';
 import {
   checkRunOutput,
   type Destinations,
@@ -19,8 +19,8 @@ import { changesHosts } from '#core/operations/command-properties.js';
 import type { Block } from '#core/report/block.js';
 import type { Failure, RunReport } from '#core/report/run-report.js';
 import type { Verdict } from '#core/report/verdict.js';
-import { deprecationNotices } from '#core/settings/deprecated-inputs.js';
 import { listSecretInputs } from '#core/settings/secret-inputs.js';
+import { checkInputNames } from '#core/settings/input-names.js';
 import { readSettings } from '#core/settings/settings.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { Progress, type ProgressView } from '../progress/progress.js';
@@ -33,6 +33,8 @@ import { INTERRUPTS, type Io, type Operator } from './io.js';
 export interface FrontEnd {
   /** Returns an empty string for an unset input. */
   readonly readInput: (name: string) => string;
+  /** The names that may be inputs of a workflow. commander checks the options of the CLI. */
+  readonly givenInputs?: readonly string[];
   /** Receives paths that need removal if the process is killed. */
   readonly onSecretFiles?: (paths: readonly string[]) => void;
   /** Receives the check run when it opens, and null when it closes. */
@@ -65,9 +67,9 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     docs: messagesUrl(),
   });
   try {
+    checkInputNames(frontEnd.givenInputs ?? [], readInput);
     const settings = readSettings(readInput);
     setIgnoredChecks(settings.ignorePreflight);
-    for (const notice of deprecationNotices(readInput, isOnRunner())) logger.warning(notice);
     const event = readEvent(process.env, payload as object as Payload, settings);
     if (event.kind === 'nothing') {
       await publishSkipped(event.reason, destinations());

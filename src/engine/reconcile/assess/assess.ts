@@ -26,7 +26,7 @@ import { findWithdrawal } from '../lost-hosts/reverted-edit.js';
 import { observe, readLastApplied } from '../observe/observe-cluster.js';
 import { applyRecordedHistory, type HistoryOptions } from './base-commit.js';
 import { type Ancestry, findAncestry } from './read-git-history.js';
-import { findReviewedChanges, type ReviewRequirement } from './review.js';
+import { findReviewedChanges, type ReviewRequirement, reviewNoChange } from './review.js';
 import { findSupersession } from './supersession.js';
 
 /** An observed cluster, with the base commit adjusted to its last-applied record. */
@@ -41,6 +41,8 @@ export interface AssessOptions extends Clients, HistoryOptions {
   readonly reviewRequirement?: ReviewRequirement | undefined;
   /** The head is the commit of a workflow's event, and the fleet branch must still have its inventory. */
   readonly mayBeSuperseded?: boolean;
+  /** A push has started the run, so nobody confirms its plan. */
+  readonly isPush?: boolean;
 }
 
 export function factsOf({ input, intent, observed }: Assessment): Facts {
@@ -105,9 +107,10 @@ export async function assess(
   const withdrawal = await findWithdrawal(input.desired, options.fleets, options.repository);
   const supersession = options.mayBeSuperseded ? await findSupersession(options.fleets) : undefined;
   const { reviewRequirement } = options;
-  const review = reviewRequirement
-    ? await findReviewedChanges(input, record, reviewRequirement, options)
-    : intent.review;
+  const applied = options.isPush && record !== null ? await options.fleets.at(record.commit) : null;
+  let { review } = intent;
+  if (applied?.removedName) review = reviewNoChange(applied.removedName, reviewRequirement);
+  else if (reviewRequirement) review = await findReviewedChanges(input, record, reviewRequirement, options);
   return {
     input,
     observed: { ...observed, leader },

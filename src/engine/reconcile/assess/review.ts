@@ -10,6 +10,7 @@ import { inferOutcome, type ListEarlierRuns } from '#adapters/github/earlier-run
 import type { PullRequestReview } from '#adapters/github/reviewed-plan.js';
 import { countInLostHosts } from '#core/fleet/diff/lost-hosts.js';
 import type { Cluster, Host, Role } from '#core/fleet/fleet.js';
+import { PREFIX } from '#core/fleet/variables.js';
 import { UserError } from '#core/messages/errors.js';
 import type { PlanInput } from '#core/plan/inputs/plan-inputs.js';
 import type { Review } from '#core/state/cluster-state.js';
@@ -41,6 +42,18 @@ type Declaration = (cluster: Cluster, host: string) => unknown;
 const hostIn = (cluster: Cluster, name: string): Host | undefined => cluster.hosts.find((host) => host.name === name);
 const declaredRole = (cluster: Cluster, host: string): Role | 'nobody' => hostIn(cluster, host)?.role ?? 'nobody';
 const declaredAddress: Declaration = (cluster, host) => hostIn(cluster, host)?.connection.host;
+
+/**
+ * The edit since the last applied commit renames a removed variable. That can change roles, which no offline plan could
+ * show. So a push changes none, even if the workflow requires no review.
+ */
+export function reviewNoChange(removedName: string, requirement: ReviewRequirement | undefined): Review {
+  return {
+    includes: () => false,
+    reason: `No plan could show that, because the last applied commit has ${removedName}. To keep a host's role, set its ${PREFIX}node_role.`,
+    exemptsManualRuns: requirement?.isOnlyForMerges ?? true,
+  };
+}
 
 export async function findReviewedChanges(
   input: PlanInput,

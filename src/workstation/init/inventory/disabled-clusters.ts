@@ -1,4 +1,3 @@
-import { DEPRECATED_NAMES } from '#core/fleet/deprecated.js';
 import { ENABLED } from '#core/fleet/variables.js';
 import type { Variable } from '#core/inventory/inventory.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
@@ -16,8 +15,7 @@ export function clustersLeftOff({ fleet: { clusters }, inventory }: Project): re
 
 /** The assignments that keep a cluster disabled. They are the user's decision, so init leaves them alone. */
 export function disablingVariables({ fleet, inventory }: Project): readonly Variable[] {
-  const names = [ENABLED, DEPRECATED_NAMES.get(ENABLED) ?? ENABLED];
   return fleet.clusters.flatMap(({ isEnabled, servers: [host = ''] }) =>
-    isEnabled ? [] : names.flatMap((name) => inventory.valuesOf(host, name).slice(0, 1)),
+    isEnabled ? [] : inventory.valuesOf(host, ENABLED).slice(0, 1),
   );
 }

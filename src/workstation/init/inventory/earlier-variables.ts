@@ -13,7 +13,7 @@ export function listInitVariables({ inventory }: Project, host: Host): readonly 
   const values: ValueMap = {
     [ENABLED]: true,
     [ROLLOUT]: true,
-    [COMPOSE_FILES]: composeFilesTemplate(host),
+    [COMPOSE_FILES]: composeFilesTemplate(),
     [TLS_SANS]: [OWN_ADDRESS],
   };
   return [PINS, ...Object.keys(values)]

@@ -6,7 +6,6 @@
 //
 // Hosts that run k3s with Docker Compose get more, so that a playbook keeps the guards and an apply rolls out changes.
 
-import { usesDeprecatedController } from '#core/fleet/deprecated.js';
 import { proposePins } from '#core/fleet/discovery/propose-pins.js';
 import { allHosts, type Cluster, type Host } from '#core/fleet/fleet.js';
 import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '#core/fleet/tools/collection-override.js';
@@ -25,8 +24,7 @@ export function chooseVariables(project: Project, leftOut: readonly string[], en
   const variables: Record<string, Value> = {};
   if (!hasChosenWhatToEnable(project)) variables[ENABLED] = true;
   if (pins.kind === 'proposed') variables[PINS] = pins.value;
-  const composeHost = allHosts(project.fleet).find(lacksComposeFiles);
-  if (composeHost !== undefined) variables[COMPOSE_FILES] = composeFilesTemplate(composeHost);
+  if (allHosts(project.fleet).some(lacksComposeFiles)) variables[COMPOSE_FILES] = composeFilesTemplate();
   Object.assign(variables, rolloutVariables(project));
   if (endpoint !== null) variables[ENDPOINT] = endpoint;
   return variables;
@@ -35,7 +33,6 @@ export function chooseVariables(project: Project, leftOut: readonly string[], en
 function hasChosenWhatToEnable(project: Project): boolean {
   const { inventory, fleet } = project;
   return (
-    usesDeprecatedController(inventory) ||
     clustersLeftOff(project).length > 0 ||
     allHosts(fleet).every(({ name }) => inventory.valuesOf(name, ENABLED).length > 0)
   );

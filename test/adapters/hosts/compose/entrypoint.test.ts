@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { composeWithEntrypoint } from '#adapters/hosts/compose/entrypoint.js';
 import { compose } from '#adapters/hosts/compose/runtime.js';
 import { parseCriticalFlags } from '#core/fleet/critical-flags.js';
 import { sketchFleet } from '../../../helpers/inventory.js';
@@ -86,29 +85,24 @@ describe('an entrypoint without guards', () => {
   const INSTALL = { action: 'install-guards', host: 'n1', why: '' } as const;
 
   test.each([
-    ['by default', compose, {}],
-    ['with install-guards: always', composeWithEntrypoint, {}],
-    ['if only a comment shows an old collection', composeWithEntrypoint, { env: OLD_ENV }],
-    ['while a replacement is pending', composeWithEntrypoint, { defined: INSTALLED }],
-  ])("in the collection's project asks only for an update %s", async (_, runtime, setup) => {
+    ['by default', {}],
+    ['if only a comment shows an old collection', { env: OLD_ENV }],
+    ['while a replacement is pending', { defined: INSTALLED }],
+  ])("in the collection's project asks only for an update %s", async (_, setup) => {
     const { host, connection, dir } = await composeHost({ script, env, ...setup });
-    const observed = await runtime.observe({ connection, host });
+    const observed = await compose.observe({ connection, host });
     expect(observed.obstacle).toMatch(/ignores the role file\. Update the collection .* and run its playbook\.$/);
-    await runtime.executeStep({ connection, host }, INSTALL, { ...observed, obstacle: null }, null);
+    await compose.executeStep({ connection, host }, INSTALL, { ...observed, obstacle: null }, null);
     expect(existsSync(join(dir, 'fleet-role.d/node-entrypoint.sh'))).toBe(false);
   });
 
-  test('in another project is replaced with install-guards: always', async () => {
-    const { host, connection, dir } = await composeHost({ script });
-    const observed = await composeWithEntrypoint.observe({ connection, host });
-    expect(observed).toMatchObject({ obstacle: null, hasGuards: false });
-    await composeWithEntrypoint.executeStep({ connection, host }, INSTALL, observed, null);
-    expect(readFileSync(join(dir, 'fleet-role.d/node-entrypoint.sh'), 'utf8')).toBe(OURS);
+  test('counts as guarded once it says that it has guards', async () => {
+    const { host, connection } = await composeHost({ script: `${script}# fleet-role-guards\n` });
+    expect(await compose.observe({ connection, host })).toMatchObject({ obstacle: null });
   });
 
   test("that an earlier release has replaced in the collection's project stays replaced", async () => {
     const { host, connection } = await composeHost({ script: OURS, env, running: INSTALLED });
-    for (const runtime of [compose, composeWithEntrypoint])
-      expect(await runtime.observe({ connection, host })).toMatchObject({ obstacle: null, hasGuards: true });
+    expect(await compose.observe({ connection, host })).toMatchObject({ obstacle: null, hasGuards: true });
   });
 });

@@ -23,7 +23,6 @@ const off = (files: Files): Files =>
 test.each<[string, Files, readonly string[]]>([
   ['no list', { 'hosts.ini': HOSTS, [SWITCH]: 'fleet_role_enabled: true\n' }, []],
   ['a switch in INI', { 'hosts.ini': `${HOSTS}[all:vars]\nfleet_role_enabled=true\n`, [SWITCH]: '' }, []],
-  ['the deprecated switch', { 'hosts.ini': HOSTS, [SWITCH]: 'github_runner_cluster_controller: true\n' }, []],
   [
     'a list of its own',
     { 'hosts.ini': HOSTS, [SWITCH]: `fleet_role_enabled: true\n${SETTING}: [gpu.yml, "/srv/it's.yml"]\n` },

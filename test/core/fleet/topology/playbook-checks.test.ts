@@ -335,9 +335,9 @@ describe('the line to change', () => {
   });
 
   test.each(['plan', 'apply'])('is in the summary of %s, before other warnings', async (mode) => {
-    const fleet = { hosts: { ...FOUR, d: { ...REGRADE, runtime: 'compose' } } };
+    const fleet = { hosts: { ...FOUR, d: { ...REGRADE, ansible_port: 'none' } } };
     const { cluster, warningCodes } = await check(fleet, fleet);
-    expect(warningCodes).toEqual(['deprecated-variable', 'collection-rejects']);
+    expect(warningCodes).toEqual(['cannot-connect', 'collection-rejects']);
     const plan = clusterPlanOf({ cluster });
     const report = reportOf(planOf({ mode, clusters: [plan] }));
     expect(listSummaryLines(report, plan).map(lineText)).toContainEqual(

@@ -170,11 +170,6 @@ test('SQLite is not migrated while every promotion is refused', () => {
   expect(stepsOf(plan)).not.toContain('stop-service n1');
 });
 
-test('renaming the deprecated switch does not demote a host with a deprecated pin', () => {
-  const { problems } = fleet({ fleet_role_enabled: true }, { n4: { server_pinned: true } }).clusters[0];
-  expect(problems).toMatchObject([{ code: 'pinned-agent' }]);
-});
-
 test('at max_servers, a displaced server is kept by its node_role', () => {
   const limited = { fleet_role_enabled: true, max_servers: 3 };
   const { cluster } = planOf(fleet(limited), fleet(limited, { n4: SWAP.n4 }));

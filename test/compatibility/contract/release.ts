@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { PlanJson } from '../../helpers/plan-schema.js';
 
 type Texts = Readonly<Record<string, string>>;
@@ -13,8 +13,7 @@ export interface RecordedRun {
   readonly plan: PlanJson;
 }
 
-export interface Release {
-  readonly release: string;
+interface Release {
   /** Defaults by input name. */
   readonly inputs: Texts;
   readonly choices: Readonly<Record<string, readonly string[]>>;
@@ -26,18 +25,20 @@ export interface Release {
   readonly actions: readonly string[];
   readonly changeKinds: readonly string[];
   readonly runs: readonly RecordedRun[];
+  readonly statusSchema: string;
+  /** What its `init --network tailscale` wrote for the inventory hosts.ini. */
+  readonly workflow: string;
 }
 
-const folder = new URL('releases/', import.meta.url);
-const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8').trim();
+const read = (name: string): string => readFileSync(new URL(`release/${name}`, import.meta.url), 'utf8');
 
-/** The frozen fixtures that record.mjs wrote. */
-export const RELEASES: readonly Release[] = readdirSync(folder)
-  .flatMap((name) => /^(.*)\.json$/.exec(name)?.[1] ?? [])
-  .map((release) => ({
-    release,
-    ...JSON.parse(read(`${release}.json`)),
-    runs: read(`${release}.jsonl`)
-      .split('\n')
-      .map((line) => JSON.parse(line)),
-  }));
+/** What record.mjs wrote for the newest release, 8a014f21, without the names that CHANGELOG.md lists as removed. */
+export const RELEASE: Release = {
+  ...JSON.parse(read('names.json')),
+  runs: read('plans.jsonl')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line)),
+  statusSchema: read('status.schema.json'),
+  workflow: read('workflow.yml'),
+};

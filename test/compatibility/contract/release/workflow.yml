@@ -1,0 +1,95 @@
+name: fleet-role
+
+on:
+  # No paths filter here: a required check must report on every pull request.
+  pull_request:
+  merge_group:
+  push:
+    branches: [main]
+    # Other pushes do not log in to the hosts.
+    paths:
+      - hosts.ini
+      - group_vars/**
+      - host_vars/**
+      - .github/workflows/fleet-role.yml
+  # For the nightly drift check, whose schedule has a file of its own.
+  workflow_call:
+  workflow_dispatch:
+    inputs:
+      mode:
+        description: "mode: status and dry-run test access and change nothing"
+        type: choice
+        options: [status, drift, dry-run, apply, rejoin, restart, upgrade, drain, uncordon, purge-keys]
+        default: status
+      host:
+        description: "host: the node for rejoin, drain, uncordon or purge-keys, or the only node to restart or upgrade"
+      dry-run:
+        description: "dry-run: show what the chosen mode would do, and change nothing"
+        type: boolean
+      ignore-preflight:
+        description: "ignore-preflight: the codes of failed checks to ignore, separated by commas"
+      confirm:
+        description: "confirm: the cluster's name, which purge-keys needs before it deletes anything"
+      rollout:
+        description: "rollout: drain and restart the nodes that need it, one at a time"
+        type: boolean
+      force:
+        description: "force (force-unreachable): remove unreachable servers from etcd, and forget deleted hosts. Power them off first."
+        type: boolean
+      abandon:
+        description: "abandon: give up an unfinished restart or upgrade"
+        type: boolean
+
+permissions:
+  contents: read
+  checks: write
+
+jobs:
+  # Plans offline, without the SSH key.
+  plan:
+    if: github.event_name == 'pull_request' || github.event_name == 'merge_group'
+    runs-on: ubuntu-latest
+    # An older plan must not finish after a newer one.
+    concurrency: fleet-role-plan-${{ github.ref }}
+    steps:
+      - uses: OWNER/fleet-role@v1.0.0
+        with:
+          inventory: hosts.ini
+
+  # Applies a push, checks for drift at night, and serves manual runs.
+  hosts:
+    if: github.event_name != 'pull_request' && github.event_name != 'merge_group'
+    runs-on: ubuntu-latest
+    # GitHub drops a pending job when a newer one enters its group, which is safe only for pushes.
+    concurrency: fleet-role-${{ github.event_name == 'push' && 'push' || github.run_id }}
+    permissions:
+      contents: read
+      checks: write
+      issues: write
+      pull-requests: read
+    steps:
+      - uses: tailscale/github-action@780049a30b6ff5c378a9e7b389d15ece7a204888 # v4.1.3
+        with:
+          oauth-client-id: ${{ secrets.TS_OAUTH_CLIENT_ID }}
+          oauth-secret: ${{ secrets.TS_OAUTH_SECRET }}
+          tags: tag:ci
+      - uses: OWNER/fleet-role@v1.0.0
+        with:
+          mode: ${{ inputs.mode == 'dry-run' && 'plan' || inputs.mode || 'auto' }}
+          observe: ${{ inputs.mode == 'dry-run' }}
+          dry-run: ${{ inputs.dry-run || false }}
+          check-name: ${{ (inputs.dry-run || inputs.mode == 'dry-run') && 'fleet-role dry run' || '' }}
+          host: ${{ inputs.host }}
+          ignore-preflight: ${{ inputs.ignore-preflight }}
+          confirm: ${{ inputs.confirm }}
+          rollout: ${{ inputs.rollout && 'all' || false }}
+          force-unreachable: ${{ inputs.force || false }}
+          abandon: ${{ inputs.abandon || false }}
+          drift-issue: true
+          # Stops a merge whose role changes no pull request showed. A manual apply accepts them.
+          require-reviewed-plan: merges
+          ssh-private-key: ${{ secrets.FLEET_SSH_KEY }}
+          ssh-known-hosts: ${{ vars.FLEET_KNOWN_HOSTS }}
+          inventory: hosts.ini
+          branch: main
+          ssh-user: root

@@ -11,7 +11,9 @@ const schema = JSON.parse(
 );
 const validate = new Ajv2020().compile(schema);
 // A later release may add values, such as problem codes, but must keep every field and its type.
-const released = new Ajv2020().compile(JSON.parse(RELEASE.statusSchema, (key, value) => (key === 'code' ? { type: 'string' } : value)));
+const released = new Ajv2020().compile(
+  JSON.parse(RELEASE.statusSchema, (key, value) => (key === 'code' ? { type: 'string' } : value)),
+);
 
 /** Parses a status and validates it against docs/status.schema.json and that of the newest release. */
 export function validStatus(json = ''): FleetStatus {

@@ -19,7 +19,9 @@ export function checkInputNames(names: readonly string[], read: (name: string) =
     // A workflow with the removed input `layout` could get other roles without it.
     const isInput = name.includes('-') || name === 'layout';
     if (!isInput && (intended === undefined || read(intended) === read(name))) continue;
-    const fix = intended ? `Did you mean ${intended}?` : `For the inputs, see ${manualLink('docs/reference/inputs.md')}.`;
+    const fix = intended
+      ? `Did you mean ${intended}?`
+      : `For the inputs, see ${manualLink('docs/reference/inputs.md')}.`;
     const place = name.includes('-') ? '' : `, or as the variable INPUT_${name.toUpperCase()}`;
     throw new UserError(`There is no input ${name}. The workflow sets it under "with"${place}. ${fix}`);
   }

@@ -1,6 +1,6 @@
 // Guesses which known variable an unknown name was meant to be, as `ansible_hots` is meant to be `ansible_host`.
 
-import { COLLECTION_VARIABLES, KNOWN_VARIABLES, ENABLED, isKnownVariable, PREFIX } from '../variables.js';
+import { COLLECTION_VARIABLES, ENABLED, isKnownVariable, KNOWN_VARIABLES, PREFIX } from '../variables.js';
 
 /** First words that are distinctive enough for a typo in them to be recognized. */
 const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;

@@ -37,7 +37,7 @@ export function readChoices(options: Options, { branch, sshUser }: Settings): Pa
     if (!isHosted(choices.runsOn)) choices.network = 'self-hosted';
   }
   if (planRunner !== undefined) choices.planRunsOn = parseLabels('plan-runs-on', planRunner);
-  if (action !== undefined) Object.assign(choices, { action, requiresReview: true });
+  if (action !== undefined) choices.action = action;
   if (network !== undefined) choices.network = network;
   if (comment !== undefined) choices.comment = comment === 'true';
   if (branch !== null) choices.branch = branchName(branch);
@@ -108,8 +108,6 @@ export async function completeChoices(
     },
     sshUser: access.sshUser,
     comment: chosen.comment ?? false,
-    // An earlier workflow keeps its version of the action, which may be one that would reject the input.
-    requiresReview: chosen.requiresReview !== false || chosen.action === ownAction(),
     passwords,
     plansWithVault,
   };

@@ -10,9 +10,9 @@ import { linesOf } from '#workstation/inventory-editor/unpublished.js';
 import { say, show } from '#workstation/terminal/print.js';
 import { type Access, planAccess } from '../access/logins.js';
 import type { InitSession } from '../session.js';
-import { ownAction, PLACEHOLDER_ACTION } from './action-reference.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
-import { choicesIn, isGenerated, pinsIn, withEarlierSelection } from './existing-workflow.js';
+import { pinsIn, withoutDigestLine } from './digest-line.js';
+import { choicesIn, isReplaceable } from './existing-workflow.js';
 import { renderNightly, renderWorkflow, type WorkflowSpec } from './render-workflow.js';
 import type { Names } from './workflow-names.js';
 
@@ -48,18 +48,12 @@ export async function draftWorkflow(
   const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
   const choices = await completeChoices(chosen, project, access, session, github, names.path);
   const spec = { ...choices, pins: pinsIn(before ?? '') };
-  if (!spec.requiresReview)
-    say(
-      `The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
-        `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`,
-    );
 
-  const edit = { path: names.path, before, after: renderWorkflow(spec, names) };
-  const isEdited =
-    before !== null &&
-    before !== edit.after &&
-    !isGenerated(before, withEarlierSelection(spec, before, project, names), names);
-  if (isEdited && !options.overwrite) {
+  const rendered = renderWorkflow(spec, names);
+  // After an edit of a choice, only the digest would change, which is not worth a pull request.
+  const isCurrent = before !== null && withoutDigestLine(before) === withoutDigestLine(rendered);
+  const edit = { path: names.path, before, after: isCurrent ? before : rendered };
+  if (before !== null && !options.overwrite && !isReplaceable(before, spec, names)) {
     show(editBlocks(edit, (lines) => withoutPlainSecrets(lines, linesOf(edit.after))));
     if (!(await questions?.confirm(`Replace your ${names.path}?`, false))) {
       say(

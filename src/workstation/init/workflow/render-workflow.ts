@@ -4,6 +4,7 @@
 import { type Document, parseDocument, type YAMLSeq } from 'yaml';
 import { asset } from '#assets.js';
 import { UserError } from '#core/messages/errors.js';
+import { USES, withDigestLine } from './digest-line.js';
 import type { Network } from './network.js';
 import { HOSTED, hostsLabels, type Labels } from './runners.js';
 import { escapePattern } from './trigger-paths.js';
@@ -21,9 +22,6 @@ export const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
 
 /** The comment by which a later init recognises the route `terminal`. */
 export const PLANS_ONLY = 'This workflow only plans. After a merge, pull and run "fleet-role apply".';
-
-/** The action of a step, with any comment that names its version. */
-export const USES = /(?<=- uses: )[\w./-]+@[\w./-]+(?: # v?\d[\d.]*)?$/gm;
 
 export type Job = 'plan' | 'hosts';
 
@@ -49,8 +47,6 @@ export interface WorkflowSpec {
   readonly sshUser: string | null;
   /** Whether each plan is also posted as a comment on its pull request. */
   readonly comment: boolean;
-  /** Whether the job `hosts` has `require-reviewed-plan: merges`, which earlier releases of the action reject. */
-  readonly requiresReview?: boolean;
   /** The passwords that the job `hosts` gets from secrets. */
   readonly passwords: readonly Password[];
   /** The plan job gets the Vault password only if roles or addresses depend on it. */
@@ -69,10 +65,6 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   document.setIn(['on', 'push', 'paths'], spec.paths);
   if (comment)
     document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
-  if (spec.requiresReview === false) {
-    document.deleteIn(['jobs', 'hosts', 'permissions', 'pull-requests']);
-    document.deleteIn(['jobs', 'hosts', 'steps', 1, 'with', 'require-reviewed-plan']);
-  }
   fillNetworkStep(document, spec, names);
   fillJob(document, spec, names, {
     job: 'plan',
@@ -92,11 +84,12 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
     document.commentBefore = ` ${PLANS_ONLY}`;
   }
   const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
-  return text.replace(USES, (uses) => {
+  const pinned = text.replace(USES, (uses) => {
     // The version of Tailscale's action is not among init's options, so the earlier one stays.
     const start = uses.startsWith('tailscale/') ? uses.replace(/@.*/, '@') : `${uses} #`;
     return spec.pins?.find((each) => each.startsWith(start)) ?? uses;
   });
+  return withDigestLine(pinned);
 }
 
 /** The workflow that calls the first one every night. */

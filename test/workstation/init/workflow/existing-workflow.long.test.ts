@@ -1,96 +1,91 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { parse } from 'yaml';
-import { commandNamed } from '#core/operations/command-properties.js';
-import { readSettings } from '#core/settings/settings.js';
-import { choicesIn, formDigest, isGenerated } from '#workstation/init/workflow/existing-workflow.js';
-import { renderWorkflow, WORKFLOW_PATH, type WorkflowSpec } from '#workstation/init/workflow/render-workflow.js';
-import { DEFAULT_NAMES, namesFor } from '#workstation/init/workflow/workflow-names.js';
-import { RELEASES } from '../../../compatibility/contract/releases.js';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
+import { withDigestLine, withoutDigestLine } from '#workstation/init/workflow/digest-line.js';
+import { choicesIn } from '#workstation/init/workflow/existing-workflow.js';
+import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
+import { RELEASE } from '../../../compatibility/contract/release.js';
 import { exampleHosts, INVENTORY } from '../../../docs/samples/samples.js';
 import { Session } from '../../../docs/session.js';
-import { type Form, fieldsOf, inputsOf } from './workflow-inputs.js';
 
-// Each file in this folder was written by that release's own `init --network tailscale`, for the inventory hosts.ini.
-const FOLDER = new URL('released-workflows/', import.meta.url);
+const INIT = 'init --yes --no-observe';
 
-describe.each(readdirSync(FOLDER))('the released workflow %s', (file) => {
-  const released = readFileSync(new URL(file, FOLDER), 'utf8');
-  const { paths } = parse(released).on.push;
-  const spec = { ...choicesIn(released), paths, inputs: { inventory: 'hosts.ini' } } as WorkflowSpec;
-  const current = renderWorkflow(spec);
+async function start() {
+  const session = await Session.start(INVENTORY, exampleHosts());
+  onTestFinished(() => session.close());
+  const path = session.pathOf(WORKFLOW_PATH);
+  mkdirSync(session.pathOf('.github/workflows'), { recursive: true });
+  return { session, read: () => readFileSync(path, 'utf8'), write: (text: string) => writeFileSync(path, text) };
+}
 
-  test("gives the Action the same settings as today's workflow, which accepts all its fields", () => {
-    const settingsFor = (workflow: string, form: Form | null) => {
-      const inputs = { ...inputsOf(workflow)(form), 'drift-issue': 'true' };
-      return readSettings((name) => inputs[name] ?? '');
-    };
-    const modes = fieldsOf(released).mode.options;
-    const forms = modes.map((mode) => ({ mode, host: commandNamed(mode)?.host === 'required' ? 'n3' : '' }));
-    for (const form of [null, {}, ...forms, { mode: 'apply', force: true }, { mode: 'restart', abandon: true }])
-      expect(settingsFor(released, form)).toEqual(settingsFor(current, form));
-    expect(Object.keys(fieldsOf(current))).toEqual(expect.arrayContaining(Object.keys(fieldsOf(released))));
-    expect(fieldsOf(current).mode.options).toEqual(expect.arrayContaining(modes));
-  });
+/** What an init writes whose template lacks a field of the form. */
+const fromOtherTemplate = (text: string) =>
+  withDigestLine(withoutDigestLine(text).replace(/^ {6}abandon:\n.*\n.*\n|^ +abandon: .*\n/gm, ''));
 
-  // A repeated init keeps the version in `uses:`. A release that ignored dry-run would change the hosts. One that
-  // ignores only-outdated restarts the other nodes too, each after its drain, as the changelog says.
-  test("names a release that knows every input of today's workflow but only-outdated", () => {
-    const { inputs } = RELEASES.find(({ release }) => file === `${release}.yml`);
-    expect(Object.keys(inputsOf(current)(null)).filter((name) => !(name in inputs))).toEqual(['only-outdated']);
-  });
+const withNewVersions = (text: string) =>
+  text
+    .replace(/(?<=tailscale\/github-action@).*/, `${'b'.repeat(40)} # v4.9.0`)
+    .replace(/(?<=\/fleet-role@).*/g, `${'c'.repeat(40)} # v1.1.0`);
 
-  test('counts as unedited, also under the names of a second inventory', () => {
-    expect(isGenerated(released, spec, DEFAULT_NAMES), formDigest(released, DEFAULT_NAMES)).toBe(true);
-    const renamed = released.replace(/(?<=: |')fleet-role/g, '$&-lab').replace(/FLEET_\w+/g, '$&_LAB');
-    expect(isGenerated(renamed, spec, namesFor('lab'))).toBe(true);
-  });
+test("an unedited workflow from another template is updated, and keeps a bot's versions", async () => {
+  const { session, read, write } = await start();
+  await session.run(`${INIT} --network tailscale`);
+  const current = withNewVersions(read());
+  write(withNewVersions(fromOtherTemplate(read())));
+  expect(read()).not.toContain('abandon');
+  await session.run(INIT);
+  expect(read()).toBe(current);
+});
 
-  test.each([
-    ['default: status', 'default: apply'],
-    ['      host:\n', '      drain:\n$&'],
-    ['inputs.force || false', 'inputs.force || true'],
-    ['          host:', `          drain: \${{ inputs.drain }}\n$&`],
-    ['          host:', '          drain: evict\n$&'],
-    // Later releases have the schedule in a file of its own.
-    released.includes('cron') ? ['17 4', '17 5'] : ['  workflow_call:\n', ''],
-  ])('counts as edited if %j becomes %j', (from, to) => {
-    expect(isGenerated(released.replace(from, to), spec, DEFAULT_NAMES)).toBe(false);
-  });
+test.each([
+  ['an input', / {10}host:/, '          drain: evict\n$&'],
+  ['a comment', /^jobs:/m, '# Ask the platform team first.\n$&'],
+  ['the review', /^ +require-reviewed-plan: .*\n/m, ''],
+  ["one job's version", /(?<=\/fleet-role@).*/, 'v2.0.0'],
+])('an edit of %s is kept until --overwrite replaces it', async (_, from, to) => {
+  const { session, read, write } = await start();
+  await session.run(`${INIT} --network tailscale`);
+  const edited = read().replace(from, to);
+  write(edited);
+  expect(await session.run(INIT)).toContain('--overwrite');
+  expect(read()).toBe(edited);
+  await session.run(`${INIT} --overwrite`);
+  expect(read()).not.toBe(edited);
+});
 
-  test('gets the new form from a repeated init, which keeps the version of fleet-role', async () => {
-    const session = await Session.start(INVENTORY, exampleHosts());
-    onTestFinished(() => session.close());
-    mkdirSync(session.pathOf('.github/workflows'), { recursive: true });
-    writeFileSync(session.pathOf(WORKFLOW_PATH), released.replaceAll('hosts.ini', 'inventory.yml'));
-    const screen = await session.run('init --yes --no-observe');
-    const written = (): string => readFileSync(session.pathOf(WORKFLOW_PATH), 'utf8');
-    expect(fieldsOf(written())).toEqual(fieldsOf(current));
-    expect(choicesIn(written())).toEqual(choicesIn(released));
-    expect(written()).not.toContain('cron');
-    expect(readFileSync(session.pathOf(DEFAULT_NAMES.nightlyPath), 'utf8')).toContain('cron');
-    if (spec.requiresReview) return;
+test('an edit of a choice needs no new digest, and stays when another choice changes', async () => {
+  const { session, read, write } = await start();
+  await session.run(`${INIT} --network tailscale`);
+  write(read().replace('ubuntu-latest', 'ubuntu-24.04'));
+  expect(await session.run(INIT)).toContain('No file needs to be written');
+  await session.run(`${INIT} --comment`);
+  expect(choicesIn(read())).toMatchObject({ planRunsOn: ['ubuntu-24.04'], comment: true });
+});
 
-    // That version would reject the value `merges`, so the input comes with the next version.
-    expect(written()).not.toContain('require-reviewed-plan');
-    const [advice] = /--action\s+\S+(?=\.$)/m.exec(screen) ?? [];
-    await session.run(`init --yes --no-observe ${advice.replace(/\s+/, ' ')}`);
-    expect(parse(written()).jobs.hosts.permissions).toHaveProperty('pull-requests', 'read');
-    expect(inputsOf(written())(null)).toHaveProperty('require-reviewed-plan', 'merges');
-  });
+test('a selection of clusters is not dropped without a question', async () => {
+  const { session, read } = await start();
+  await session.run(`${INIT} --network tailscale --cluster-groups k3s_cluster`);
+  expect(await session.run(INIT)).toContain('--overwrite');
+  expect(read()).toContain('cluster-groups: k3s_cluster');
+});
+
+test("the release's workflow has no digest, and keeps its choices when --overwrite replaces it", async () => {
+  const { session, read, write } = await start();
+  const released = RELEASE.workflow.replaceAll('hosts.ini', 'inventory.yml');
+  write(released);
+  expect(await session.run(INIT)).toContain('--overwrite');
+  expect(read()).toBe(released);
+  await session.run(`${INIT} --overwrite`);
+  expect(read()).toContain('only-outdated');
+  expect(choicesIn(read())).toMatchObject({ action: 'OWNER/fleet-role@v1.0.0', network: 'tailscale', branch: 'main' });
 });
 
 test("a bot's update of the actions leaves the workflow init's own, and stays in it", async () => {
-  const session = await Session.start(INVENTORY, exampleHosts());
-  onTestFinished(() => session.close());
-  await session.run('init --yes --no-observe --network tailscale');
-  const path = session.pathOf(WORKFLOW_PATH);
-  const updated = readFileSync(path, 'utf8')
-    .replace(/(?<=tailscale\/github-action@).*/, `${'b'.repeat(40)} # v4.9.0`)
-    .replace(/(?<=\/fleet-role@).*/g, `${'c'.repeat(40)} # v1.1.0`);
-  writeFileSync(path, updated);
-  expect(await session.run('init --yes --no-observe')).toContain('No file needs to be written');
-  await session.run('init --yes --no-observe --comment');
-  expect(readFileSync(path, 'utf8').match(/uses: .*/g)).toEqual(updated.match(/uses: .*/g));
-  expect(readFileSync(path, 'utf8')).toContain('comment: true');
+  const { session, read, write } = await start();
+  await session.run(`${INIT} --network tailscale`);
+  const updated = withNewVersions(read());
+  write(updated);
+  expect(await session.run(INIT)).toContain('No file needs to be written');
+  await session.run(`${INIT} --comment`);
+  expect(read().match(/uses: .*/g)).toEqual(updated.match(/uses: .*/g));
+  expect(read()).toContain('comment: true');
 });

@@ -26,7 +26,6 @@ const SPEC: WorkflowSpec = {
   passwords: ['become-password', 'vault-password'],
   plansWithVault: false,
   sopsJobs: [],
-  requiresReview: true,
 };
 
 const WITH_HOSTS = Object.keys(NETWORKS).filter((network) => network !== 'terminal');

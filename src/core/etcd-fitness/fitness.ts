@@ -1,4 +1,5 @@
 import type { Cluster } from '#core/fleet/fleet.js';
+import { formatBytes } from '#core/text/sizes.js';
 import { histogramQuantiles, type Metrics, metricValue, writeLatencyP90 } from './metrics.js';
 
 // Judges whether a host is fast and large enough for etcd. A server is judged by etcd's own metrics, and an agent by a
@@ -94,7 +95,7 @@ function checkLatency(what: string, value: number | null, limit: number): readon
 
 function checkMemory(kibibytes: number | null): readonly string[] {
   if (kibibytes === null || kibibytes >= SERVER_MEMORY) return [];
-  return [`total memory is ${formatSize(kibibytes)} (a server needs ${formatSize(SERVER_MEMORY)})`];
+  return [`total memory is ${formatBytes(kibibytes * 1024)} (a server needs ${formatBytes(SERVER_MEMORY * 1024)})`];
 }
 
 function formatMetrics({ disk, commit, roundTrip }: Measurements, text: Metrics): readonly string[] {
@@ -106,10 +107,10 @@ function formatMetrics({ disk, commit, roundTrip }: Measurements, text: Metrics)
   if (disk !== null) lines.push(`disk write ${formatTime(disk)}`);
   if (commit !== null) lines.push(`etcd commit ${formatTime(commit)}`);
   if (roundTrip !== null) lines.push(`round trip ${formatTime(roundTrip)}`);
-  if (availableMemory !== null) lines.push(`memory available ${formatSize(availableMemory)}`);
+  if (availableMemory !== null) lines.push(`memory available ${formatBytes(availableMemory * 1024)}`);
   if (databaseBytes !== null) {
-    const quota = quotaBytes ? ` of at most ${formatSize(quotaBytes / 1024)}` : '';
-    lines.push(`database ${formatSize(databaseBytes / 1024)}${quota}`);
+    const quota = quotaBytes ? ` of at most ${formatBytes(quotaBytes)}` : '';
+    lines.push(`database ${formatBytes(databaseBytes)}${quota}`);
   }
   if (leaderChanges !== null) lines.push(`leader changes ${leaderChanges}`);
   return lines;
@@ -129,12 +130,6 @@ function explainMissingMetrics(age: number | null): string {
 /** Formats a duration, such as `0.4 ms`. */
 function formatTime(milliseconds: number): string {
   return `${Number(milliseconds.toPrecision(milliseconds < 1000 ? 2 : 3))} ms`;
-}
-
-/** Formats a size, such as `1.6 GiB`. */
-function formatSize(kibibytes: number): string {
-  const mebibytes = kibibytes / 1024;
-  return mebibytes < 1000 ? `${Math.ceil(mebibytes)} MiB` : `${(mebibytes / 1024).toFixed(1)} GiB`;
 }
 
 /** An unfit server to demote, and a fit agent to promote if there is one. */

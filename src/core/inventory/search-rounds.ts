@@ -3,8 +3,8 @@
 
 import { option } from '#core/messages/option-names.js';
 import { listNames } from '#core/text/lists.js';
+import { parseAnsibleCfg } from './ansible-cfg.js';
 import { exportedSource } from './exports.js';
-import { withLineFeeds } from './line-endings.js';
 import {
   type Entries,
   folderOf,
@@ -78,7 +78,7 @@ function readConfiguredSources(
   const missing: string[] = [];
   for (const [config, bytes] of configs) {
     const sources: InventorySource[] = [];
-    for (const written of inventoriesIn(withLineFeeds(new TextDecoder().decode(bytes)))) {
+    for (const written of inventoriesIn(new TextDecoder().decode(bytes))) {
       const path = joinPath(folderOf(config), written);
       const source = inventoryAt(entries, path);
       if (source !== null) sources.push(source);
@@ -135,9 +135,6 @@ export function mayBeInventory(content: Uint8Array | undefined): boolean {
 
 /** The inventory paths in the `[defaults]` section of an `ansible.cfg`. */
 function inventoriesIn(config: string): readonly string[] {
-  const defaults = /^\[defaults\]\s*$([\s\S]*?)(?=^\[|$(?![\s\S]))/m.exec(config)?.[1] ?? '';
-  // A value continues on lines that are indented further than its key.
-  const value = /^([ \t]*)inventory\s*[=:](.*(?:\n\1[ \t]+\S.*)*)/m.exec(defaults)?.[2] ?? '';
-  const paths = value.replace(/[ \t][;#].*$/gm, '').split(/[,\n]/);
+  const paths = parseAnsibleCfg(config)('defaults', 'inventory')?.split(',') ?? [];
   return paths.flatMap((path) => path.trim() || []);
 }

@@ -9,23 +9,19 @@ import { findCommonCommands } from '#core/state/role-change/agent-commands.js';
 import type { ConfigProblem } from '#core/state/role-change/config-problem.js';
 import { checkCriticalFlags } from '#core/state/role-change/critical-flags.js';
 import { hasUnfinishedUpgrade } from '#core/state/upgrade/progress.js';
+import { formatBytes, MIB } from '#core/text/sizes.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, type Scope } from './scope.js';
 import { adviseOnOtherRelease, adviseOnSkew } from './upgrade/skew.js';
 
 // Checks of what the probes measure on a host: its disk space, k3s version and clock, and its new configuration.
 
-const MIB = 2 ** 20;
 /** etcd keeps five write-ahead log files of 64 MB, and preallocates another. */
 const WAL_BYTES = 512 * MIB;
 /** etcd's default quota. */
 const RECOMMENDED_BYTES = 2048 * MIB;
 /** Enough to write configuration files and certificates. */
 const MINIMUM_BYTES = 16 * MIB;
-
-export function formatBytes(bytes: number): string {
-  return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
-}
 
 /**
  * The result for a failed measurement. It blocks the plan, unless no k3s container runs on the host: such a host cannot

@@ -1,24 +1,18 @@
 // A job's log is read from its end, so the full report is folded there, and these few lines follow it.
 
 import { type Block, listBlocks, textBlocks } from './block.js';
-import { statusBlocks, statusTitle } from './commands/status.js';
+import { statusEnding } from './commands/status.js';
 import { buildClusterSections, formatTitle } from './document.js';
 import type { RunReport } from './run-report.js';
 import { selectFindings } from './select-findings.js';
 import { describeInterruption } from './summary/interruption.js';
 import { listMergeNotices } from './summary/merge-notices.js';
-import { describeNextRestarts } from './summary/next-restarts.js';
 import { listClosingLines } from './summary/summary.js';
 import { hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
 
 /** The result and the next step. */
 export function buildLogEnding(report: RunReport): readonly Block[] {
-  const { status } = report;
-  if (status !== undefined) {
-    const errors = statusBlocks(status, false).filter((block) => block.kind === 'list' && block.title === 'Errors');
-    const restarts = describeNextRestarts([...(report.mayRestart?.values() ?? [])].flat());
-    return [...textBlocks([statusTitle(status), ...restarts]), ...errors];
-  }
+  if (report.status !== undefined) return statusEnding(report.status, report.mayRestart);
   if (isInterrupted(report)) {
     const { details, summary } = describeInterruption(report);
     return [...details, ...summary];

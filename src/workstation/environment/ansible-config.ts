@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { parseAnsibleCfg } from '#core/inventory/ansible-cfg.js';
 import type { Logger } from '#core/messages/logger.js';
 import { absolutePath, isFile, pathToRoot } from './paths.js';
 
@@ -23,12 +24,12 @@ export type AnsibleConfig = (key: string, section?: string) => AnsibleSetting | 
 export function readAnsibleConfig(starts: readonly string[], logger: Logger): AnsibleConfig {
   const personalFiles = [absolutePath('~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
   const file = findConfigFile(starts, personalFiles, logger);
-  const values = parseConfig(file === undefined ? '' : readFileSync(file, 'utf8'));
+  const lookUp = parseAnsibleCfg(file === undefined ? '' : readFileSync(file, 'utf8'));
   return (key, section = 'defaults') => {
     const variable = `ANSIBLE_${key.toUpperCase()}`;
     const override = process.env[variable];
     if (override) return { value: override, path: absolutePath(override), source: variable, isTrusted: true };
-    const value = values.get(`${section}.${key}`);
+    const value = lookUp(section, key)?.replace(/^(["'])(.*)\1$/, '$2');
     if (!value || file === undefined) return null;
     const path = absolutePath(value.replace(/^\$(?:HOME|\{HOME\})(?=\/)/, '~'), dirname(file));
     return { value, path, source: `${key} in ${file}`, isTrusted: personalFiles.includes(file) };
@@ -60,17 +61,4 @@ function isWorldWritable(directory: string): boolean {
 
 function configIn(directory: string): string {
   return join(directory, 'ansible.cfg');
-}
-
-/** Values by `section.key`. As in Ansible, only `;` starts a comment after a value. */
-function parseConfig(text: string): ReadonlyMap<string, string> {
-  const values = new Map<string, string>();
-  let section = '';
-  for (const line of text.split(/\r?\n/)) {
-    section = /^\s*\[([^\]]+)\]/.exec(line)?.[1] ?? section;
-    const [, key, value = ''] = /^\s*(\w+)\s*[=:](.*)$/.exec(line.replace(/\s;.*/, '')) ?? [];
-    const unquoted = value.trim().replace(/^(["'])(.*)\1$/, '$2');
-    if (key !== undefined) values.set(`${section}.${key.toLowerCase()}`, unquoted);
-  }
-  return values;
 }

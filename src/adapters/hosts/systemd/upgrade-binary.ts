@@ -10,6 +10,7 @@ import { K3S_SHA256 } from '#core/fleet/variables.js';
 import { valueOr } from '#core/state/observed/known.js';
 import type { BinaryEvidence, BinaryObstacle } from '#core/state/observed/preflight-evidence.js';
 import { quote } from '#core/text/quoting.js';
+import { formatBytes } from '#core/text/sizes.js';
 import { installedVersion } from '../probes/preflight.js';
 import { CommandError, describeFailure, HostError, run } from '../remote/command.js';
 import { fieldIn } from '../remote/output.js';
@@ -125,10 +126,10 @@ function describeLackOfSpace(output: string, size: number, isStaged: boolean): s
     free: Number(free) * 1024,
     needed: needs[index] ?? 0,
   }));
-  const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20)} MiB`;
   for (const { device, path, free } of directories) {
     const needed = directories.filter((each) => each.device === device).reduce((sum, each) => sum + each.needed, 0);
-    if (free < needed) return `${path} has ${mebibytes(free)} free, and the upgrade needs ${mebibytes(needed)} there`;
+    if (free < needed)
+      return `${path} has ${formatBytes(free)} free, and the upgrade needs ${formatBytes(needed)} there`;
   }
   return null;
 }

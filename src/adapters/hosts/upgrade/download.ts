@@ -5,6 +5,7 @@ import { runningTimeout } from '#adapters/os/running-time.js';
 import { realSleep, retryForAMinute, type Sleep, waitFor } from '#adapters/os/wait.js';
 import { messageOf } from '#core/messages/errors.js';
 import { type Known, known, outage, unknown } from '#core/state/observed/known.js';
+import { formatBytes } from '#core/text/sizes.js';
 
 // An upgrade downloads while it holds the cluster lock, so every wait and every size has a limit.
 //
@@ -103,7 +104,7 @@ async function get(
     for await (const chunk of body as AsyncIterable<Buffer>) {
       idle.refresh();
       size += chunk.length;
-      if (size > maxBytes) return { why: `is larger than ${maxBytes / 2 ** 20} MiB` };
+      if (size > maxBytes) return { why: `is larger than ${formatBytes(maxBytes)}` };
       chunks.push(chunk);
     }
     return Buffer.concat(chunks);

@@ -43,30 +43,46 @@ export async function runQuery<T>(kubectl: Kubectl, request: Query<T>, seconds?:
   return request.parse(result);
 }
 
-interface CombinedQuery<Kind extends string> extends KubectlCall {
-  /** The result that the query for `kind` would have had by itself. */
-  resultFor(kind: Kind, result: KubectlResult | undefined): KubectlResult | undefined;
+/** `Rows` has the type of each kind's rows. */
+interface CombinedQuery<Rows> extends KubectlCall {
+  /** What the query for `kind` would have returned by itself. */
+  parseKind<Kind extends keyof Rows & string>(
+    kind: Kind,
+    result: KubectlResult | undefined,
+  ): Known<readonly Rows[Kind][]>;
+  /** The rows of every kind; unknown if those of any kind are. */
+  parse(result: KubectlResult | undefined): Known<{ readonly [Kind in keyof Rows]: readonly Rows[Kind][] }>;
 }
 
 /**
  * Starting kubectl costs more than a list does, so this lists several resources with one process. The keys are the
  * kinds of the objects. Every object of each resource is listed, so the queries must not have selectors.
  */
-export function combine<Kind extends string>(queries: Readonly<Record<Kind, Query<unknown>>>): CombinedQuery<Kind> {
-  const entries = Object.entries<Query<unknown>>(queries);
-  const resources = entries.map(([, { resource }]) => resource).join();
-  const output = tableByKind(new Map(entries.map(([kind, { paths }]) => [kind, paths])));
+export function combine<Rows>(queries: { readonly [Kind in keyof Rows]: Query<Rows[Kind]> }): CombinedQuery<Rows> {
+  const kinds = Object.keys(queries) as (keyof Rows & string)[];
+  const resources = kinds.map((kind) => queries[kind].resource).join();
+  const output = tableByKind(new Map(kinds.map((kind) => [kind, queries[kind].paths])));
+  const parseKind: CombinedQuery<Rows>['parseKind'] = (kind, result) => {
+    if (result?.kind !== 'ok') return queries[kind].parse(result);
+    const lines = result.text.split('\n').flatMap((line) => {
+      const [first = ''] = line.split('\t', 1);
+      if (first === kind) return line.slice(kind.length + 1);
+      // A line of no kind is malformed output. It stays, so that the parser rejects it.
+      return Object.hasOwn(queries, first) ? [] : line;
+    });
+    return queries[kind].parse({ kind: 'ok', text: lines.join('\n') });
+  };
   return {
     args: ['get', resources, '--all-namespaces', output],
-    resultFor(kind, result) {
-      if (result?.kind !== 'ok') return result;
-      const lines = result.text.split('\n').flatMap((line) => {
-        const [first = ''] = line.split('\t', 1);
-        if (first === kind) return line.slice(kind.length + 1);
-        // A line of no kind is malformed output. It stays, so that the parser rejects it.
-        return Object.hasOwn(queries, first) ? [] : line;
-      });
-      return { kind: 'ok', text: lines.join('\n') };
+    parseKind,
+    parse(result) {
+      const all = {} as { [Kind in keyof Rows]: readonly Rows[Kind][] };
+      for (const kind of kinds) {
+        const rows = parseKind(kind, result);
+        if (rows.kind === 'unknown') return rows;
+        all[kind] = rows.value;
+      }
+      return known(all);
     },
   };
 }

@@ -30,13 +30,10 @@ const REPLICA_SETS = query(
 const PODS_AND_NODES = combine({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
 
 function parsePodsAndNodes(result: KubectlResult | undefined): Known<PodSnapshot> {
-  const pods = PODS.parse(PODS_AND_NODES.resultFor('Pod', result));
-  const replicaSets = REPLICA_SETS.parse(PODS_AND_NODES.resultFor('ReplicaSet', result));
-  const nodes = NODES.parse(PODS_AND_NODES.resultFor('Node', result));
-  if (pods.kind === 'unknown') return pods;
-  if (replicaSets.kind === 'unknown') return replicaSets;
-  if (nodes.kind === 'unknown') return nodes;
-  return known({ pods: pods.value, replicaSets: replicaSets.value, nodes: nodes.value });
+  const lists = PODS_AND_NODES.parse(result);
+  if (lists.kind === 'unknown') return lists;
+  const { Pod: pods, ReplicaSet: replicaSets, Node: nodes } = lists.value;
+  return known({ pods, replicaSets, nodes });
 }
 
 export async function readPods(servers: Servers): Promise<Known<PodSnapshot>> {

@@ -15,6 +15,7 @@ import { valueOr } from '#core/state/observed/known.js';
 import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '#core/state/recovery/request.js';
 import { listOf } from '#core/text/lists.js';
 import { capitalize } from '#core/text/sentences.js';
+import { formatBytes } from '#core/text/sizes.js';
 import { checkAccess } from './access.js';
 import { findMovedSurvivor, inspectionOf, listIntactVoters, NOT_INSPECTED } from './evidence.js';
 import { appendText, forcedRecovery, offerAbandonment, type ResetCheck, refuseReset } from './reset-refusals.js';
@@ -154,9 +155,7 @@ export const checkSource: ResetCheck = (facts, survivor, { snapshot, evidence })
   }
 
   if (freeBytes >= neededBytes) return [];
-  const neededMiB = Math.ceil(neededBytes / 2 ** 20);
-  const freeMiB = Math.floor(freeBytes / 2 ** 20);
-  const message = `${name} needs ${neededMiB} MiB in ${current?.dataDir}/server to copy and reset its datastore, but ${freeMiB} MiB are free. Free some space, then run this again.`;
+  const message = `${name} needs ${formatBytes(neededBytes)} in ${current?.dataDir}/server to copy and reset its datastore, but ${formatBytes(freeBytes)} are free. Free some space, then run this again.`;
   return refuse('no-space', message);
 };
 

@@ -26,8 +26,6 @@ import { accessBlocker, disruptionBlocker, hostBlocker } from './host-blockers.j
 // For example, an edit replaces the server n3 with n4. `requireReplacementFirst` keeps n3 in etcd until n4 has joined.
 // If n2 fails meanwhile, `requireHealthyVoters` holds both changes back.
 
-const ROLLOUT = remedyOf({ ...APPLY, rollout: true });
-
 function refuse(code: RefusalCode, host: HostFacts, message: string, remedy: Remedy, retryable = false): Refusal {
   const refusal = { code, message, hosts: [host.name], remedy };
   return retryable ? { ...refusal, retryable } : refusal;
@@ -207,7 +205,7 @@ const requireFencing: SafetyRule = (facts, host) => {
   const wouldJoin = host.isUp('server') && !host.hasEtcdDatastore;
   if ((host.isFenceEnforced && !wouldJoin) || isGivenUp(facts, host)) return null;
   const message = `${host.name} cannot leave etcd because nothing prevents it from restarting as a server. Activate its guards with ${optionValue('rollout', true)}, then run this again.`;
-  return refuse('guards', host, message, ROLLOUT);
+  return refuse('guards', host, message, rolloutRemedy(facts));
 };
 
 /** A host whose join URL points to a removed server could not join at its next start. */
@@ -284,9 +282,12 @@ export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | nul
   // With fewer than three voters, the restart is an outage. The operator accepts that by asking for a rollout.
   if (voterCount > 2 || rolloutScope(facts.state) !== 'none') return checkVoterRestart(facts, host);
   const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${voterCount === 1 ? 'one server' : 'two servers'}. Run this once with ${optionValue('rollout', true)} when a short outage is acceptable.`;
-  // A run that has given up a lost server would be refused without that option.
-  const run = facts.state.intent.forceUnreachable ? FORCED_APPLY : APPLY;
-  return refuse('guards', host, message, remedyOf({ ...run, rollout: true }));
+  return refuse('guards', host, message, rolloutRemedy(facts));
+}
+
+/** A run that has given up a lost server would be refused without `force-unreachable`. */
+function rolloutRemedy({ state }: Facts): Remedy {
+  return remedyOf({ ...(state.intent.forceUnreachable ? FORCED_APPLY : APPLY), rollout: true });
 }
 
 function firstRefusal(rules: readonly SafetyRule[], facts: Facts, host: HostFacts): Refusal | null {

@@ -8,6 +8,7 @@ import { MAX_CANDIDATES } from '#core/status/candidates.js';
 import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '#core/status/status-json.js';
 import { formatList, namesOf } from '#core/text/lists.js';
 import { count } from '#core/text/sentences.js';
+import { formatBytes } from '#core/text/sizes.js';
 import { formatAge } from '#core/text/time.js';
 import { type Block, type Item, listBlocks, textBlocks } from '../block.js';
 import type { RunReport } from '../run-report.js';
@@ -53,6 +54,16 @@ export function statusBlocks(
   return status.clusters.length === 1 ? sections : [...textBlocks([statusTitle(status)]), ...sections];
 }
 
+/** The result, the nodes that the next apply may restart, and the errors of all clusters. */
+export function statusEnding(status: FleetStatus, mayRestart: RunReport['mayRestart']): readonly Block[] {
+  const restarts = describeNextRestarts([...(mayRestart?.values() ?? [])].flat());
+  return [...textBlocks([statusTitle(status), ...restarts]), ...status.clusters.flatMap(errorBlocks)];
+}
+
+function errorBlocks({ problems }: ClusterStatus): readonly Block[] {
+  return listBlocks('Errors', problems.filter(({ severity, symptom }) => severity === 'error' && !symptom).map(toItem));
+}
+
 /** Such as `k3s_cluster is unhealthy (1 error, 2 warnings).` Symptoms are not counted. */
 function describeCluster(cluster: ClusterStatus): string {
   const problems = cluster.problems.filter(({ symptom }) => !symptom);
@@ -77,14 +88,13 @@ function describeHealth(cluster: ClusterStatus): string {
 }
 
 function buildSection(cluster: ClusterStatus, withSymptoms: boolean, mayRestart: readonly string[]): readonly Block[] {
-  const errors = cluster.problems.filter(({ severity, symptom }) => severity === 'error' && !symptom);
   const warnings = cluster.problems.filter(({ severity, symptom }) => severity === 'warning' && !symptom);
   const symptoms = withSymptoms ? cluster.problems.filter(({ symptom }) => symptom) : [];
   // In an unhealthy or changing cluster, the candidates would only repeat its problems.
   const candidates = cluster.healthy && cluster.situation === undefined ? cluster.candidates : [];
   return [
     ...textBlocks([describeCluster(cluster)]),
-    ...listBlocks('Errors', errors.map(toItem)),
+    ...errorBlocks(cluster),
     ...textBlocks([...describeNextRestarts(mayRestart), ...describeLastResort(cluster)]),
     ...listBlocks('Symptoms', symptoms.map(toItem)),
     ...readingBlocks(cluster),
@@ -183,10 +193,6 @@ function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }: Clus
   if (datastore === 'sqlite') return `SQLite, ${size}`;
   if (alarms?.length === 0) return `etcd, ${size}, no alarms`;
   return `etcd, ${size}, alarms ${alarms?.join(' and ') ?? 'unknown'}`;
-}
-
-function formatBytes(bytes: number): string {
-  return bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 }
 
 /** Agents with the same verdict share one item, if their reasons differ only in their own names. */

@@ -3,9 +3,8 @@
 //
 // For example, n4 was drained for a promotion, and its server fails to start. The rollback makes n4 an agent again.
 
-import { isOlderThan } from '#core/fleet/k3s-version.js';
 import type { Refusal } from '#core/operations/refusal.js';
-import { isSafeToRollBack } from '#core/plan/restart/maintenance/roll-back.js';
+import { shouldRollBack } from '#core/plan/restart/maintenance/roll-back.js';
 import { hostsToRollBack, listNodesToUncordon } from '#core/plan/role-change/rollback.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import { isDown } from '#core/state/upgrade/progress.js';
@@ -38,10 +37,8 @@ export function failIfDown({ view, outcome, steps }: ClusterRun, upgrade: NodeUp
 /** Puts the previous release back on a node where the new one has not come up, if that is safe. */
 export async function rollBackUpgrade(run: ClusterRun, upgrade: NodeUpgrade, converge: Converge): Promise<void> {
   const host = run.view.facts().host(upgrade.host);
-  // A node that was down on a newer release would be no better off on that one again.
-  const wasWorking = run.view.start.facts.host(upgrade.host)?.isInService;
-  if (!wasWorking && isOlderThan(upgrade.release, upgrade.before.version ?? '')) return;
-  if (host && isSafeToRollBack(host, upgrade)) await rollBack(run, { hosts: [host.name], upgrade }, converge);
+  if (host && shouldRollBack(run.view.start.facts, host, upgrade))
+    await rollBack(run, { hosts: [host.name], upgrade }, converge);
 }
 
 /** Rolls back the role changes that a failed step has interrupted. */

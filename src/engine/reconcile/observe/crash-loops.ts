@@ -5,6 +5,7 @@ import type { Desired } from '#core/state/desired.js';
 import type { HostObservation } from '#core/state/observed/host.js';
 import { valueOr } from '#core/state/observed/known.js';
 import type { Observation } from '#core/state/observed/observation.js';
+import { type Clients, hostLimit } from '../clients.js';
 
 interface Watcher extends Pick<WaitOptions, 'sleep' | 'signal'> {
   readonly hosts: Pick<Hosts, 'observe'>;
@@ -43,7 +44,7 @@ function isOnProbation(observed: HostObservation): boolean {
 export async function withInstalledReleases(
   { cluster }: Desired,
   observed: Observation['hosts'],
-  hosts: Pick<Hosts, 'inspectStart'>,
+  clients: Clients,
 ): Promise<Observation['hosts']> {
   const inspected = new Map(observed);
   const inspect = async (host: Host): Promise<void> => {
@@ -51,10 +52,10 @@ export async function withInstalledReleases(
     if (!host.k3sVersion || own?.kind !== 'reached' || !valueOr(own.services, null)?.[host.role].isCrashLooping) return;
     const step = { action: 'restart-service', role: host.role, host: host.name, why: '' } as const;
     const request = { step, versions: [], builds: false, progress(): void {} };
-    const { image, binary } = valueOr(await hosts.inspectStart(host, request, null), null) ?? {};
+    const { image, binary } = valueOr(await clients.hosts.inspectStart(host, request, null), null) ?? {};
     const version = image?.version ?? binary?.installed;
     if (version?.kind === 'known') inspected.set(host.name, { ...own, installedRelease: version.value });
   };
-  await Promise.all(cluster.hosts.map(inspect));
+  await hostLimit(clients).map(cluster.hosts, inspect);
   return inspected;
 }

@@ -82,7 +82,7 @@ async function observeOnce(
   // 3. Ask etcd itself. The first two do so only in an outage, and the third only if a member may be down.
   servers = await withEtcdLeaders(serving, servers, clients.hosts);
   const withMembers = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
-  const inspectedHosts = await withInstalledReleases(desired, withMembers, clients.hosts);
+  const inspectedHosts = await withInstalledReleases(desired, withMembers, clients);
   const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
 
   // 4. Probe the join URLs that name no server, and those that the servers' certificate may lack.

@@ -62,6 +62,13 @@ export function isSafeToRollBack(host: HostFacts, upgrade: Pick<NodeUpgrade, 're
   return host.host.role === 'agent' || mayGoBackInPlace(release, version, !host.isOnSqlite);
 }
 
+/** Whether the run puts the node's previous release back. `start` is the state before that run. */
+export function shouldRollBack(start: Facts, host: HostFacts, upgrade: NodeUpgrade): boolean {
+  // A node that was down on a newer release would be no better off on that one again.
+  if (!start.host(host.name)?.isInService && isOlderThan(upgrade.release, upgrade.before.version ?? '')) return false;
+  return isSafeToRollBack(host, upgrade);
+}
+
 export function planUpgradeRollback(facts: Facts, upgrade: NodeUpgrade): NextSteps {
   const { release, before } = upgrade;
   const host = facts.host(upgrade.host);

@@ -13,6 +13,7 @@ import {
 } from '#core/operations/remedy.js';
 import type { MaintenanceRecord } from '#core/operations/restart-record.js';
 import type { MaintenanceRequest } from '#core/state/cluster-state.js';
+import { listTakenOutHosts } from '#core/state/drain.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { listObjects } from '#core/state/pods/workloads.js';
@@ -142,7 +143,7 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
 /** No working server restarts while a server is taken out. */
 function listServersInTheWay(facts: Facts, { pending }: MaintenanceRecord): readonly string[] {
   const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
-  return restartsServer ? namesOf(facts.hosts.filter((host) => host.isMember && host.isTakenOut)) : [];
+  return restartsServer ? namesOf(listTakenOutHosts(facts).filter(({ isMember }) => isMember)) : [];
 }
 
 /**

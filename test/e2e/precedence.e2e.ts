@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { CONFIGS } from '../core/inventory/ansible-cfg-cases.js';
 import { command } from '../helpers/command.js';
 import { Workstation } from '../helpers/workstation.js';
 
@@ -37,3 +38,16 @@ test.each([
     expect(hosts[1].joinUrl).toBe(/https:[^"]+/.exec(played)?.[0] ?? played);
   },
 );
+
+test('Ansible reads the same inventory from each ansible.cfg as our parser', async () => {
+  const user = await Workstation.create();
+  onTestFinished(() => user.close());
+  for (const [name, text, inventory] of CONFIGS) {
+    await user.commit({ 'ansible.cfg': text });
+    const script = 'LC_ALL=C.UTF-8 ANSIBLE_CONFIG=ansible.cfg ansible-config dump --only-changed </dev/null 2>&1 | cat';
+    const dump = await command('sh', ['-c', script], { cwd: user.repository });
+    const paths = /^DEFAULT_HOST_LIST.* = (.*)/m.exec(dump)?.[1].matchAll(/([^/']*)'[,\]]/g);
+    expect(dump, name).toContain('CONFIG_FILE');
+    expect(paths && [...paths].map(([, path]) => path), name).toEqual(inventory?.split(/,\s*/));
+  }
+});

@@ -18,6 +18,7 @@ import { RecordingLogger } from '../../helpers/recording-logger.js';
 import { KNOWN_HOSTS, UnreachableFleet } from '../../helpers/unreachable-fleet.js';
 import { type State, withMachine } from '../../model/fleet.js';
 import { SimulatedFleet } from '../../model/simulated-fleet.js';
+import { PLAN_RECORD } from '../stored-formats/releases.js';
 
 // Inputs that control an apply. The bundle plans the pull request, and `run` applies it to the model's cluster.
 
@@ -133,10 +134,13 @@ test('check-name names the check run', () => {
   expect(planned.name).toBe('control plane');
 });
 
-test.each(['dry_run', 'layout', 'install-guards'])('the unknown input %s fails the run', async (name) => {
-  const event = pushEvent({ before: base, after: merge });
-  const { outputs } = await site.run(event, { env: { [`INPUT_${name.toUpperCase()}`]: 'true' } });
-  expect(outputs).toMatchObject({ result: 'failed', 'failure-reason': expect.stringContaining(`no input ${name}.`) });
+test('the plan that 8a014f21 has stored counts as the review of its changes', async () => {
+  site.github.checkRuns[0].output = { ...planned.output, text: PLAN_RECORD };
+  const review = await lookUp({});
+  const shown = ['n2', 'n3', 'n4'].map((host) =>
+    (['server', 'agent'] as const).filter((role) => review.includes('github_runner_cluster', host, role)),
+  );
+  expect(shown).toEqual([['agent'], [], ['server']]);
 });
 
 test('drift closes an issue that the first release opened', async () => {

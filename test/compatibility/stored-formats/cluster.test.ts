@@ -5,6 +5,7 @@ import {
   FORMATS,
   HALTED_UPGRADE,
   LATE_RESTART,
+  AWAITING_UPGRADE,
   OUT_OF_TURN_NODE,
   SQLITE_UPGRADE,
   TAKEN_OUT_NODE,
@@ -62,6 +63,7 @@ test.each([
   ['550d7f7', LATE_RESTART],
   ['2756eb0', UNCHANGED_RESTART],
   ['056beeb', SQLITE_UPGRADE],
+  ['8a014f21', AWAITING_UPGRADE],
 ])('the maintenance record of %s is read whole', async (_, maintenance) => {
   const world = new FakeCluster(1);
   const { configMap } = clusterObjects(2, COMMIT, IDENTITY);

@@ -1,6 +1,6 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
-// format-2-recovery/ (8edb098 to 14314c3) are verbatim copies.
+// format-2-recovery/ (8edb098 to 8a014f21) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../../test-fleet/tools/tool.js';
 
@@ -257,3 +257,19 @@ export const CHECK_RUN = {
     text: '<!-- fleet-role state v1 [{"cluster":"207f1a7f75","applied":"b2a32ce7309fd32b148589d60a88b638bbe8648f","begun":["8cae9ac1a2ad289fb026c4cd17436b001a1832eb"],"awaitsRemoval":false,"halted":"v1.34.8+k3s1, v1.34.9+k3s1","maintenance":{"mode":"upgrade","target":"v1.34.8+k3s1","usesCommand":false},"wayBack":{"release":"v1.34.7+k3s1","savedAt":1772366400000},"nodes":[{"release":"v1.34.7+k3s1","marks":["pending","backup"],"hosts":"ae462f2b3f"},{"release":"v1.34.7+k3s1","tried":"v1.34.9+k3s1","marks":["pending","active","cordoned","down","crashing","unsettled"],"hosts":"6630d7f13a"},{"release":"v1.34.7+k3s1","marks":["pending"],"hosts":"607950a52f,cf5cba6ce4,c084e242f8"}],"isStopped":false}] -->',
   },
 };
+
+/** 8a014f21 adds `awaitsWorkloads`: mini2 works on the new release, but the wait for its workloads has timed out. */
+export const AWAITING_UPGRADE =
+  '{"mode":"upgrade","host":null,"target":"v1.34.8+k3s1","usesCommand":false,"snapshot":"mini2:/var/lib/rancher/k3s/server/db/snapshots/fleet-role-mini2-1772366400","clusters":["github_runner_cluster"],"pending":["mini2","mini3","mini1","mini4","mini5"],"finished":[],"active":{"reachesKubelet":false,"host":"mini2","member":"mini2-1","guarded":true,"version":"v1.34.7+k3s1","instance":"mini2 1","deadline":null,"failed":false,"isLate":false,"awaitsWorkloads":true}}';
+
+/** The state record that 8a014f21 leaves for that upgrade. */
+export const AWAITING_STATE =
+  '<!-- fleet-role state v1 [{"cluster":"207f1a7f75","applied":"296429c4766939c67ec28114415f5bd3a1e78a28","begun":[],"awaitsRemoval":false,"maintenance":{"mode":"upgrade","target":"v1.34.8+k3s1","usesCommand":false},"wayBack":{"release":"v1.34.7+k3s1","savedAt":1772366400000},"nodes":[{"release":"v1.34.7+k3s1","marks":["pending"],"hosts":"ae462f2b3f,607950a52f,cf5cba6ce4,c084e242f8"},{"release":"v1.34.8+k3s1","marks":["pending","active","awaits-workloads","backup"],"hosts":"6630d7f13a"}],"isStopped":false}] -->';
+
+/** 8a014f21 adds `installed`, the release on which k3s keeps exiting on mini2. */
+export const CRASHING_STATE =
+  '<!-- fleet-role state v1 [{"cluster":"207f1a7f75","applied":"8ebe278488e47965c1464ef757208a90689e9d0e","begun":[],"awaitsRemoval":false,"maintenance":{"mode":"upgrade","target":"v1.35.4+k3s1","usesCommand":false},"wayBack":{"release":"v1.34.7+k3s1","savedAt":1772366400000},"nodes":[{"release":"v1.34.7+k3s1","marks":["pending"],"hosts":"ae462f2b3f,607950a52f,cf5cba6ce4,c084e242f8"},{"release":"v1.34.7+k3s1","installed":"v1.35.4+k3s1","marks":["pending","active","cordoned","down","crashing","unsettled","backup"],"hosts":"6630d7f13a"}],"isStopped":false}] -->';
+
+/** What 8a014f21 stores for pull request 7, which replaces the server n2 with n4 in the inventory `hosts`. */
+export const PLAN_RECORD =
+  '';

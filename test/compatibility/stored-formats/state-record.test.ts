@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readEarlierRuns } from '#adapters/github/earlier-runs.js';
 import { isRecordOf, withHostNames } from '#adapters/github/state-record.js';
 import { listMarked } from '#core/state/state-record.js';
-import { CHECK_RUN } from './releases.js';
+import { AWAITING_STATE, CHECK_RUN, CRASHING_STATE } from './releases.js';
 
 const HOSTS = ['mini1', 'mini2', 'mini3', 'mini4', 'mini5'];
 
@@ -26,4 +26,14 @@ test('the check run of 14314c3 is found under any name, and its state record is 
     tried: 'v1.34.9+k3s1',
     marks: ['pending', 'active', 'cordoned', 'down', 'crashing', 'unsettled'],
   });
+});
+
+test.each([
+  [AWAITING_STATE, { release: 'v1.34.8+k3s1', marks: ['pending', 'active', 'awaits-workloads', 'backup'] }],
+  [CRASHING_STATE, { release: 'v1.34.7+k3s1', installed: 'v1.35.4+k3s1', marks: expect.arrayContaining(['crashing']) }],
+])('the state record of 8a014f21 is read whole: %#', (text, mini2) => {
+  const [run] = readEarlierRuns([{ ...CHECK_RUN, output: { summary: '', text } }], [null]);
+  const record = withHostNames(run.records[0], HOSTS);
+  expect(listMarked(record, 'pending')).toEqual(HOSTS);
+  expect(record.nodes.get('mini2')).toMatchObject(mini2);
 });

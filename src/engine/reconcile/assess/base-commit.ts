@@ -5,6 +5,8 @@
 // not B to C. A host that only B lists is added too, because the apply of B may have started k3s on it.
 
 import type { Repository } from '#adapters/git/repository.js';
+import { ENABLED } from '#core/fleet/variables.js';
+import { UserError } from '#core/messages/errors.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import { withFormerHosts } from '#core/plan/inputs/former-hosts.js';
 import { type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
@@ -48,6 +50,12 @@ async function withRecordedBase(
   if (!usesLastAppliedBase || (await repository.isAncestor(commit, intent.head)) !== 'yes') return declared;
   if (inventory === 'present') return inputForStatus(declared, commit, fleets);
   if (commit === declared.baseCommit) return declared;
+  // Without a base that enables fleet-role, the apply would have nothing to do, and would leave the guards on the hosts.
+  const { removedName } = await fleets.at(commit);
+  if (removedName !== undefined && !declared.desired.cluster.isEnabled)
+    throw new UserError(
+      `fleet-role cannot be turned off yet, because the last applied commit has ${removedName}. First apply a commit with ${ENABLED}: true.`,
+    );
   return readEditSince(commit, declared, fleets);
 }
 

@@ -173,7 +173,7 @@ describe('inventory search', () => {
     ],
     [
       'a path in ansible.cfg',
-      { 'ansible.cfg': '[defaults]\ninventory = lab/hosts ; mine', 'lab/hosts': ONE, hosts: OTHER },
+      { 'ansible.cfg': '[defaults] # the lab\nInventory = lab/hosts ; mine', 'lab/hosts': ONE, hosts: OTHER },
       'a | b',
     ],
     [

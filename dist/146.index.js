@@ -13,8 +13,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/core/report/formats/plan-json.js
 var plan_json = __webpack_require__(87049);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/invoke.js + 1 modules
-var invoke = __webpack_require__(63985);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/invoke.js + 2 modules
+var invoke = __webpack_require__(26514);
 // EXTERNAL MODULE: ./lib/workstation/terminal/output.js + 1 modules
 var output = __webpack_require__(84474);
 // EXTERNAL MODULE: external "node:child_process"
@@ -310,7 +310,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(662)]).then(__webpack_require__.bind(__webpack_require__, 50662));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(310)]).then(__webpack_require__.bind(__webpack_require__, 37310));
             return runInit(options, context, logger);
         }
         case 'export': {
@@ -346,20 +346,22 @@ function createFinish(options) {
 /* harmony export */ });
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var _core_inventory_ansible_cfg_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27939);
 /* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46013);
+
 
 
 
 function readAnsibleConfig(starts, logger) {
     const personalFiles = [(0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)('~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
     const file = findConfigFile(starts, personalFiles, logger);
-    const values = parseConfig(file === undefined ? '' : (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(file, 'utf8'));
+    const lookUp = (0,_core_inventory_ansible_cfg_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAnsibleCfg */ .E)(file === undefined ? '' : (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(file, 'utf8'));
     return (key, section = 'defaults') => {
         const variable = `ANSIBLE_${key.toUpperCase()}`;
         const override = process.env[variable];
         if (override)
             return { value: override, path: (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(override), source: variable, isTrusted: true };
-        const value = values.get(`${section}.${key}`);
+        const value = lookUp(section, key)?.replace(/^(["'])(.*)\1$/, '$2');
         if (!value || file === undefined)
             return null;
         const path = (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(value.replace(/^\$(?:HOME|\{HOME\})(?=\/)/, '~'), (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(file));
@@ -385,18 +387,6 @@ function isWorldWritable(directory) {
 }
 function configIn(directory) {
     return (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, 'ansible.cfg');
-}
-function parseConfig(text) {
-    const values = new Map();
-    let section = '';
-    for (const line of text.split(/\r?\n/)) {
-        section = /^\s*\[([^\]]+)\]/.exec(line)?.[1] ?? section;
-        const [, key, value = ''] = /^\s*(\w+)\s*[=:](.*)$/.exec(line.replace(/\s;.*/, '')) ?? [];
-        const unquoted = value.trim().replace(/^(["'])(.*)\1$/, '$2');
-        if (key !== undefined)
-            values.set(`${section}.${key.toLowerCase()}`, unquoted);
-    }
-    return values;
 }
 
 

@@ -15,6 +15,8 @@ export const modules = {
 /* harmony import */ var _adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95070);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32789);
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19209);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81513);
+
 
 
 
@@ -87,7 +89,7 @@ async function get(url, { maxBytes, idleSeconds = IDLE_SECONDS }, signal) {
             idle.refresh();
             size += chunk.length;
             if (size > maxBytes)
-                return { why: `is larger than ${maxBytes / 2 ** 20} MiB` };
+                return { why: `is larger than ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(maxBytes)}` };
             chunks.push(chunk);
         }
         return Buffer.concat(chunks);

@@ -752,7 +752,7 @@ function clusterOf({ fleet }, host) {
     return fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
 }
 function withoutGroupOptions(inputs) {
-    return { ...inputs, serverGroups: [], agentGroups: [], layout: 'auto' };
+    return { ...inputs, serverGroups: [], agentGroups: [] };
 }
 async function readCommitted({ files, inputs }, repository) {
     return (0,read_fleet/* readFleet */.p)(await repository.files(files.commit), { ...withoutGroupOptions(inputs), clusterGroups: [] }, null);

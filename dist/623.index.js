@@ -37,9 +37,12 @@ var external_node_os_ = __webpack_require__(48161);
 var shlex = __webpack_require__(95637);
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/io.js
 var io = __webpack_require__(84078);
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/core/inventory/value.js
 var inventory_value = __webpack_require__(19809);
 ;// CONCATENATED MODULE: ./lib/workstation/export/listing.js
+
 
 const EXPORTED = [
     'ansible_host',
@@ -98,7 +101,7 @@ function addedNames(names, earlier = []) {
     return names.filter((name) => !known.has(name));
 }
 function changedValues(vars, earlier) {
-    return Object.fromEntries(Object.entries(vars).filter(([name, value]) => JSON.stringify(earlier?.[name]) !== JSON.stringify(value)));
+    return Object.fromEntries(Object.entries(vars).filter(([name, value]) => !(0,external_node_util_.isDeepStrictEqual)(earlier?.[name], value)));
 }
 function hostsIn({ groups }) {
     return new Set([...groups.values()].flatMap(({ hosts }) => hosts));
@@ -337,8 +340,6 @@ function commandsInRoot({ root }, title, commands) {
     return (0,block/* commandBlock */.L)(title, root === process.cwd() ? commands : [(0,shlex/* join */.fj)(['cd', root]), ...commands]);
 }
 
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 1 modules
 var candidates = __webpack_require__(9663);
 // EXTERNAL MODULE: ./lib/core/fleet/topology/clusters.js + 10 modules

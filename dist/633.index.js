@@ -439,68 +439,6 @@ function mergeByEvidence(results) {
 
 /***/ }),
 
-/***/ 11928:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AS: () => (/* binding */ deprecationNotices),
-/* harmony export */   ew: () => (/* binding */ translateInputs)
-/* harmony export */ });
-/* unused harmony export DEPRECATED_INPUTS */
-/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32789);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-
-
-const DEPRECATED_INPUTS = {
-    layout: () => `Use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)('server-groups')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)('agent-groups')}, or set github_runner_cluster_group for an ordered group.`,
-    'server-group': () => `Use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)('server-groups')}.`,
-    'agent-group': () => `Use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)('agent-groups')}.`,
-    'install-guards': () => 'Guards are installed by default. Use exadev.github_runner 2.34 or newer, or in a project of your own, the entrypoint from examples/node.',
-};
-const RENAMED = {
-    'server-groups': 'server-group',
-    'agent-groups': 'agent-group',
-};
-const ROLLOUT_VALUES = new Map([
-    ['changed', false],
-    ['servers', true],
-]);
-function translateInputs(read) {
-    return (name) => {
-        const value = read(name).trim();
-        if (name === 'rollout')
-            return String(ROLLOUT_VALUES.get(value) ?? value);
-        const oldName = RENAMED[name];
-        if (oldName === undefined)
-            return value;
-        const oldValue = read(oldName).trim();
-        if (value !== '' && oldValue !== '' && value !== oldValue) {
-            throw new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .UserError */ .yo(`The ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNoun */ .Ev)()}s ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)(oldName)} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)(name)} have different values; remove ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)(oldName)}.`);
-        }
-        if ((value || oldValue) !== '' && read('layout').trim() === 'ordered') {
-            throw new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .UserError */ .yo(`The ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNamed */ .b7)(value ? name : oldName)} conflicts with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOptionValue */ .NK)('layout', 'ordered')}; remove one of them.`);
-        }
-        return value || oldValue;
-    };
-}
-function deprecationNotices(read, isOnRunner) {
-    const notices = _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .OPTION_NAMES */ .TM.flatMap((name) => {
-        const advice = DEPRECATED_INPUTS[name];
-        if (advice === undefined || isOnRunner || read(name).trim() === '')
-            return [];
-        return `The ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNamed */ .b7)(name)} is deprecated. ${advice()}`;
-    });
-    const rollout = read('rollout').trim();
-    const replacement = ROLLOUT_VALUES.get(rollout);
-    if (replacement !== undefined) {
-        notices.push(`${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOptionValue */ .NK)('rollout', rollout)} is deprecated. Use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOptionValue */ .NK)('rollout', replacement)}.`);
-    }
-    return notices;
-}
-
-
-/***/ }),
-
 /***/ 19633:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -527,19 +465,15 @@ var connection = __webpack_require__(20442);
 var variable_reader = __webpack_require__(22524);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
 var check = __webpack_require__(7063);
-// EXTERNAL MODULE: ./lib/core/settings/deprecated-inputs.js
-var deprecated_inputs = __webpack_require__(11928);
 ;// CONCATENATED MODULE: ./lib/core/settings/input-values.js
 
 
 
 
 
-
 function createInputReader(readInput) {
-    const read = (0,deprecated_inputs/* translateInputs */.ew)(readInput);
     const text = (name) => {
-        const value = read(name).trim();
+        const value = readInput(name).trim();
         return value === '' ? null : value;
     };
     const line = (name) => {
@@ -668,7 +602,6 @@ function readSettings(readInput) {
         token: text('token'),
         inventory: line('inventory'),
         playbookDir: line('playbook-dir'),
-        layout: choice('layout', ['auto', 'ordered', 'groups'], 'auto'),
         clusterGroups: parseList('cluster-groups', text('cluster-groups')),
         serverGroups: parseList('server-groups', text('server-groups')),
         agentGroups: parseList('agent-groups', text('agent-groups')),
@@ -683,7 +616,6 @@ function readSettings(readInput) {
         checkName: line('check-name'),
         comment: boolean('comment', false),
         rollout: readRollout(),
-        installGuards: choice('install-guards', ['auto', 'always', 'never'], 'auto'),
         drain: choice('drain', DRAIN_MODES, 'wait'),
         runnerSelector: line('runner-selector') ?? 'actions-ephemeral-runner=True',
         drainTimeout: parseDuration('drain-timeout', text('drain-timeout'), { fallback: 3600, min: 1 }),

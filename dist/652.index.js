@@ -222,7 +222,6 @@ const SWITCH_NAMES = [
 ];
 const OPTION_NAMES = [
     ...SWITCH_NAMES,
-    'agent-group',
     'agent-groups',
     'base-ref',
     'become-password',
@@ -235,10 +234,8 @@ const OPTION_NAMES = [
     'drain-timeout',
     'host',
     'ignore-preflight',
-    'install-guards',
     'inventory',
     'k3s-mirror',
-    'layout',
     'lock-timeout',
     'mode',
     'parallelism',
@@ -246,7 +243,6 @@ const OPTION_NAMES = [
     'ref',
     'repository',
     'runner-selector',
-    'server-group',
     'server-groups',
     'snapshot',
     'ssh-known-hosts',

@@ -426,7 +426,7 @@ function normalize(args, { options }) {
             words.push(word, ...rest.splice(0, 1));
             continue;
         }
-        if (flag === '--rollout' && /^(?:all|none|servers|changed)$/.test(value)) {
+        if (flag === '--rollout' && /^(?:all|none)$/.test(value)) {
             rollout = value;
             if (!isInline)
                 rest.shift();
@@ -473,7 +473,7 @@ var command_help = __webpack_require__(89871);
 
 
 
-const UNLISTED = ['layout', 'server-group', 'agent-group', 'vault-password', 'token'];
+const UNLISTED = ['vault-password', 'token'];
 const REACHING = [...command_help/* GROUPS */.f.Connection.split(' '), 'runner-selector'];
 const SELECTING = [...command_help/* GROUPS */.f.Inventory.split(' '), ...REACHING].filter((name) => name !== 'base-ref');
 const NEVER_REPEATED = ['host', 'to', 'yes', 'confirm'];
@@ -562,7 +562,7 @@ async function parseAndRun(args, logger) {
     const usesShortOption = args.some((arg) => arg.startsWith('-i'));
     const given = givenOptions(options, usesShortOption);
     (0,option_names/* setFrontEnd */.Rl)('cli', given.forCommand);
-    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(633), __webpack_require__.e(985), __webpack_require__.e(146)]).then(__webpack_require__.bind(__webpack_require__, 51146));
+    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(633), __webpack_require__.e(514), __webpack_require__.e(146)]).then(__webpack_require__.bind(__webpack_require__, 51146));
     return runCommand(options, given, usesShortOption, logger);
 }
 
@@ -828,7 +828,6 @@ function createProgram(onCommand, isHelpShort = false) {
             .addHelpText('after', `\nManual: ${(0,manual/* manualLink */.RV)(page)}`)
             .action(run);
     }
-    program.command('auto', { hidden: true }).action(run);
     return program
         .configureHelp(createHelpLayout(program, OVERVIEW, '', ''))
         .addHelpText('after', `\nManual: ${(0,manual/* manualLink */.RV)('docs/README.md')}`);
@@ -884,93 +883,6 @@ function headingOf(option) {
     const [group = 'Advanced'] = Object.entries(command_help/* GROUPS */.f).find(([, names]) => names.split(' ').includes(option)) ?? [];
     return `${group}:`;
 }
-
-
-/***/ }),
-
-/***/ 69399:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: () => (/* binding */ impliedRoles),
-/* harmony export */   aA: () => (/* binding */ usesDeprecatedController),
-/* harmony export */   dn: () => (/* binding */ DEPRECATED_NAMES),
-/* harmony export */   jn: () => (/* binding */ FIXED_INVENTORY_PATHS),
-/* harmony export */   qB: () => (/* binding */ isPinActive),
-/* harmony export */   qk: () => (/* binding */ deprecationWarnings),
-/* harmony export */   ts: () => (/* binding */ readRenamed)
-/* harmony export */ });
-const CONTROLLER = 'github_runner_cluster_controller';
-const ELIGIBLE = 'github_runner_cluster_server_eligible';
-const PINNED = 'github_runner_cluster_server_pinned';
-const RUNTIME = 'github_runner_cluster_runtime';
-const DEPRECATED_NAMES = new Map([
-    ['github_runner_cluster_role_controller', CONTROLLER],
-    ['fleet_role_enabled', CONTROLLER],
-    ['github_runner_cluster_voter_eligible', ELIGIBLE],
-    ['github_runner_cluster_voter_pinned', PINNED],
-    ['github_runner_cluster_node_mode', RUNTIME],
-    ['k3s_server_location', 'github_runner_cluster_data_dir'],
-]);
-function readRenamed(reader, name, read) {
-    const oldName = DEPRECATED_NAMES.get(name);
-    if (oldName === undefined || !reader.isSet(oldName))
-        return read(name);
-    const value = read(oldName);
-    if (reader.isSet(name) && read(name) !== value) {
-        const message = `${oldName} and ${name} have different values for ${reader.host}; keep only ${name}.`;
-        reader.problem('conflicting-variables', oldName, message);
-    }
-    return value;
-}
-function deprecationWarnings(hosts) {
-    const replacements = new Map([...DEPRECATED_NAMES].map(([name, oldName]) => [oldName, name]));
-    return [...replacements].flatMap(([oldName, name]) => {
-        const users = hosts.filter(({ sources }) => sources.has(oldName));
-        const source = users[0]?.sources.get(oldName);
-        if (source === undefined)
-            return [];
-        const message = `${oldName} is deprecated. Rename it to ${name}, and check that the plan shows no role change.`;
-        const { file, line } = source;
-        return [{ code: 'deprecated-variable', message, file, line, hosts: users.map((host) => host.name) }];
-    });
-}
-function impliedRoles(hosts, isEnabled) {
-    const eligible = (host) => (host.sources.has(ELIGIBLE) ? host.eligible : null);
-    const isOptIn = hosts.some((host) => eligible(host) === true);
-    return (host) => {
-        if (isEnabled && host.sources.has(CONTROLLER)) {
-            if (host.pinned && host.sources.has(PINNED))
-                return 'server';
-            const isEligible = eligible(host) ?? !isOptIn;
-            if (!isEligible)
-                return 'agent';
-        }
-        return host.runtime === 'native' && !host.sources.has(RUNTIME) ? 'agent' : null;
-    };
-}
-function isPinActive({ pinned, sources }, isEnabled) {
-    return (pinned &&
-        (sources.has('github_runner_cluster_voter_pinned') ||
-            (isEnabled && (sources.has(CONTROLLER) || sources.has('fleet_role_enabled')))));
-}
-function usesDeprecatedController(inventory) {
-    return inventory.defines(CONTROLLER);
-}
-const FIXED_INVENTORY_PATHS = [
-    'inventory.yml',
-    'inventory.yaml',
-    'inventory.ini',
-    'inventory/hosts.yml',
-    'inventory/hosts.yaml',
-    'inventory/hosts.ini',
-    'inventory/hosts',
-    'inventory',
-    'hosts.yml',
-    'hosts.yaml',
-    'hosts.ini',
-    'hosts',
-];
 
 
 /***/ }),
@@ -1186,13 +1098,11 @@ function toolOf(host) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   L: () => (/* binding */ assignRoles)
 /* harmony export */ });
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69399);
-
 function assignRoles(hosts, settings) {
     const forced = new Map();
-    const impliedRole = (0,_deprecated_js__WEBPACK_IMPORTED_MODULE_0__/* .impliedRoles */ .S)(hosts, settings.isEnabled);
     for (const host of hosts) {
-        const role = host.nodeRole ?? (host.declaredBootstrap === true ? 'server' : impliedRole(host));
+        const defaultRole = host.runtime === 'native' ? 'agent' : null;
+        const role = host.nodeRole ?? (host.declaredBootstrap === true ? 'server' : defaultRole);
         if (role !== null)
             forced.set(host.name, role);
     }
@@ -1276,9 +1186,9 @@ function describeSideEffects({ moved }) {
 /* harmony export */   Ct: () => (/* binding */ HOST_ROLE_VARIABLES),
 /* harmony export */   GD: () => (/* binding */ K3S_SHA256),
 /* harmony export */   H3: () => (/* binding */ PREFIX),
+/* harmony export */   MA: () => (/* binding */ KNOWN_VARIABLES),
 /* harmony export */   Of: () => (/* binding */ ROLLOUT),
 /* harmony export */   TO: () => (/* binding */ CONNECTION_VARIABLES),
-/* harmony export */   UZ: () => (/* binding */ CURRENT_VARIABLES),
 /* harmony export */   VP: () => (/* binding */ COLLECTION_VARIABLES),
 /* harmony export */   WN: () => (/* binding */ isGlobal),
 /* harmony export */   WZ: () => (/* binding */ PREVIOUS_NAME),
@@ -1297,9 +1207,7 @@ function describeSideEffects({ moved }) {
 /* harmony export */   vz: () => (/* binding */ sourceOf)
 /* harmony export */ });
 /* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19809);
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69399);
-/* harmony import */ var _tools_tools_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31891);
-
+/* harmony import */ var _tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31891);
 
 
 const PREFIX = 'github_runner_cluster_';
@@ -1373,7 +1281,7 @@ const VERSION_VARIABLES = [
     'install_k3s_version',
     'k3sVersion',
 ];
-const CURRENT_VARIABLES = new Set([
+const KNOWN_VARIABLES = new Set([
     PINS,
     ENABLED,
     ROLLOUT,
@@ -1389,9 +1297,8 @@ const CURRENT_VARIABLES = new Set([
     'k3s_server_location',
     'k3s_etcd_datastore',
 ]);
-const DEPRECATED = new Set(_deprecated_js__WEBPACK_IMPORTED_MODULE_1__/* .DEPRECATED_NAMES */ .dn.values());
 function isKnownVariable(name) {
-    return CURRENT_VARIABLES.has(name) || DEPRECATED.has(name);
+    return KNOWN_VARIABLES.has(name);
 }
 function isReadVariable(name) {
     return isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
@@ -1409,7 +1316,7 @@ function joinVariablesOf({ sources, tool }) {
     if (!sources.has(ROLE_SOURCE))
         return { address: `${PREFIX}server_url`, port: `${PREFIX}api_port` };
     return {
-        address: ENDPOINT_VARIABLES.find((name) => sources.has(name)) ?? _tools_tools_js__WEBPACK_IMPORTED_MODULE_2__/* .TOOLS */ .It[tool].endpointVariable,
+        address: ENDPOINT_VARIABLES.find((name) => sources.has(name)) ?? _tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .TOOLS */ .It[tool].endpointVariable,
         port: 'api_port',
     };
 }
@@ -1559,7 +1466,6 @@ const PROBLEM_CODES = (/* unused pure expression or super */ null && ([
     'bad-join-url',
     'unresolved-template',
     'misspelt-variable',
-    'conflicting-variables',
     'setting-differs',
     'unknown-role',
     'many-bootstraps',

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { FakeCluster, IDENTITY, N1, until } from '../../adapters/kubernetes/fake-cluster.js';
 import {
+  AWAITING_UPGRADE,
   clusterObjects,
   FORMATS,
   HALTED_UPGRADE,
   LATE_RESTART,
-  AWAITING_UPGRADE,
   OUT_OF_TURN_NODE,
   SQLITE_UPGRADE,
   TAKEN_OUT_NODE,

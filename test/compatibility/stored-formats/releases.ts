@@ -271,5 +271,4 @@ export const CRASHING_STATE =
   '<!-- fleet-role state v1 [{"cluster":"207f1a7f75","applied":"8ebe278488e47965c1464ef757208a90689e9d0e","begun":[],"awaitsRemoval":false,"maintenance":{"mode":"upgrade","target":"v1.35.4+k3s1","usesCommand":false},"wayBack":{"release":"v1.34.7+k3s1","savedAt":1772366400000},"nodes":[{"release":"v1.34.7+k3s1","marks":["pending"],"hosts":"ae462f2b3f,607950a52f,cf5cba6ce4,c084e242f8"},{"release":"v1.34.7+k3s1","installed":"v1.35.4+k3s1","marks":["pending","active","cordoned","down","crashing","unsettled","backup"],"hosts":"6630d7f13a"}],"isStopped":false}] -->';
 
 /** What 8a014f21 stores for pull request 7, which replaces the server n2 with n4 in the inventory `hosts`. */
-export const PLAN_RECORD =
-  '';
+export const PLAN_RECORD = '';

@@ -28,8 +28,3 @@ write_override() {
   mounts=$(COMPOSE_FILE=$2 compose --profile '*' config --no-interpolate) || exit 1
   case $mounts in *"$ROLE_MOUNT"*) ;; *) echo "$OVERRIDE exists but does not mount $ROLE_MOUNT. Remove the file, then retry" >&2; exit 1 ;; esac
 }
-
-check_entrypoint() {
-  config=$(compose --profile '*' config --no-interpolate) || exit 1
-  case $config in *"$1"*) ;; *) echo "list $OVERRIDE last in COMPOSE_FILE of .env" >&2; exit 1 ;; esac
-}

@@ -1,5 +1,5 @@
-# The template of the workflow that `fleet-role init` writes. workflow.ts removes this header and fills in the rest.
-# Every comment below the header is copied into the user's repository.
+# The template of the workflow that `fleet-role init` writes. render-workflow.ts replaces this header with a digest,
+# and fills in the rest. Every comment below the header is copied into the user's repository.
 #
 # The placeholders:
 #   branches: []           becomes the fleet branch.

@@ -1,4 +1,4 @@
-// Upgrades a Compose host from stored format 1. See docs/development/compatibility.md.
+// Upgrades a Compose host from stored format 1. See docs/development/stored-formats.md.
 
 import { asset } from '#assets.js';
 import { quote } from '#core/text/quoting.js';

@@ -1,4 +1,4 @@
-// Repairs the files in which earlier releases left a secret readable. See docs/development/compatibility.md.
+// Repairs the files in which earlier releases left a secret readable. See docs/development/stored-formats.md.
 //
 // Those releases kept the mode of a file that they overwrote, and did not record which files they wrote. Provisioning
 // tools leave readable secrets as well, and restore those modes at every run. So only a host whose role was changed is

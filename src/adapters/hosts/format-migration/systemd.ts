@@ -1,4 +1,4 @@
-// Upgrades a systemd host from stored format 1. See docs/development/compatibility.md.
+// Upgrades a systemd host from stored format 1. See docs/development/stored-formats.md.
 
 import { run } from '../remote/command.js';
 import { filesOf, valueOfFlag } from '../systemd/config/service-settings.js';

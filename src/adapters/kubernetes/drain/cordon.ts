@@ -92,8 +92,8 @@ export function adoptCordon(servers: Servers, node: string, run: string): Promis
 }
 
 /**
- * Cordons the node and marks it as taken out. The mark replaces the annotation `CORDON`, so that an earlier release,
- * which does not know the mark, takes the cordon for another client's and leaves it in place.
+ * Cordons the node and marks it as taken out. The mark replaces the annotation `CORDON`, which stands for a cordon
+ * that a later run lifts.
  */
 export function takeOut(servers: Servers, node: string, now: number): Promise<StepResult> {
   return withNodeState(servers, node, ({ cordon, takenOut }) => {

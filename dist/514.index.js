@@ -1,5 +1,5 @@
-export const id = 985;
-export const ids = [985];
+export const id = 514;
+export const ids = [514];
 export const modules = {
 
 /***/ 27447:
@@ -1257,8 +1257,6 @@ var formats_terminal = __webpack_require__(7056);
 var interruption = __webpack_require__(90837);
 // EXTERNAL MODULE: ./lib/core/report/summary/merge-notices.js
 var merge_notices = __webpack_require__(33441);
-// EXTERNAL MODULE: ./lib/core/report/summary/next-restarts.js
-var next_restarts = __webpack_require__(89097);
 // EXTERNAL MODULE: ./lib/core/report/summary/summary.js + 1 modules
 var summary = __webpack_require__(89235);
 // EXTERNAL MODULE: ./lib/core/report/summary/unfinished-run.js
@@ -1272,14 +1270,9 @@ var unfinished_run = __webpack_require__(89492);
 
 
 
-
 function buildLogEnding(report) {
-    const { status } = report;
-    if (status !== undefined) {
-        const errors = (0,commands_status/* statusBlocks */.Vc)(status, false).filter((block) => block.kind === 'list' && block.title === 'Errors');
-        const restarts = (0,next_restarts/* describeNextRestarts */.J)([...(report.mayRestart?.values() ?? [])].flat());
-        return [...(0,block/* textBlocks */.IH)([(0,commands_status/* statusTitle */.lV)(status), ...restarts]), ...errors];
-    }
+    if (report.status !== undefined)
+        return (0,commands_status/* statusEnding */._y)(report.status, report.mayRestart);
     if ((0,unfinished_run/* isInterrupted */.fT)(report)) {
         const { details, summary } = (0,interruption/* describeInterruption */.N)(report);
         return [...details, ...summary];
@@ -3167,21 +3160,32 @@ async function runQuery(kubectl, request, seconds) {
     return request.parse(result);
 }
 function combine(queries) {
-    const entries = Object.entries(queries);
-    const resources = entries.map(([, { resource }]) => resource).join();
-    const output = (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .tableByKind */ .u4)(new Map(entries.map(([kind, { paths }]) => [kind, paths])));
+    const kinds = Object.keys(queries);
+    const resources = kinds.map((kind) => queries[kind].resource).join();
+    const output = (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .tableByKind */ .u4)(new Map(kinds.map((kind) => [kind, queries[kind].paths])));
+    const parseKind = (kind, result) => {
+        if (result?.kind !== 'ok')
+            return queries[kind].parse(result);
+        const lines = result.text.split('\n').flatMap((line) => {
+            const [first = ''] = line.split('\t', 1);
+            if (first === kind)
+                return line.slice(kind.length + 1);
+            return Object.hasOwn(queries, first) ? [] : line;
+        });
+        return queries[kind].parse({ kind: 'ok', text: lines.join('\n') });
+    };
     return {
         args: ['get', resources, '--all-namespaces', output],
-        resultFor(kind, result) {
-            if (result?.kind !== 'ok')
-                return result;
-            const lines = result.text.split('\n').flatMap((line) => {
-                const [first = ''] = line.split('\t', 1);
-                if (first === kind)
-                    return line.slice(kind.length + 1);
-                return Object.hasOwn(queries, first) ? [] : line;
-            });
-            return { kind: 'ok', text: lines.join('\n') };
+        parseKind,
+        parse(result) {
+            const all = {};
+            for (const kind of kinds) {
+                const rows = parseKind(kind, result);
+                if (rows.kind === 'unknown')
+                    return rows;
+                all[kind] = rows.value;
+            }
+            return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)(all);
         },
     };
 }
@@ -4263,7 +4267,7 @@ function describeUndrainedRestart({ isAdopted, state }) {
     return `without a drain${hasRecipe ? `, unless you follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .ONE_AT_A_TIME */ .n)}` : ''}`;
 }
 const inactiveGuards = (facts) => {
-    const awaitsInstallation = ({ runsUnderSystemd, current }) => runsUnderSystemd && current?.hasGuards === false && !facts.state.intent.skipGuards;
+    const awaitsInstallation = ({ runsUnderSystemd, current }) => runsUnderSystemd && current?.hasGuards === false;
     const hosts = facts.hosts.filter((host) => (isUnguardedServer(host) || isUnguardedAgentContainer(host)) &&
         host.pendingActivation === null &&
         !host.needsManualRestart &&
@@ -5781,18 +5785,16 @@ const downWithObstacle = (facts, host) => (facts.isAdopted && (0,_core_state_los
 /* harmony export */   qq: () => (/* binding */ isUninstalled),
 /* harmony export */   rR: () => (/* binding */ canFenceBeforeInstallation)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11457);
+/* harmony import */ var _core_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(11457);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
 /* harmony import */ var _core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31891);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85881);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_host_facts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6921);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46463);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(70828);
-
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85881);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79785);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_host_facts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(6921);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(46463);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70828);
 
 
 
@@ -5813,35 +5815,35 @@ function isUninstalled({ hosts }) {
     return hosts.every((host) => host.current !== null && !host.isProvisioned);
 }
 function adviseInstallation(facts, host) {
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .isDriftCheck */ .Ub)(facts.state.intent))
-        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .STATUS */ .XQ);
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__/* .isDriftCheck */ .Ub)(facts.state.intent))
+        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)('Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ);
     if (isUninstalled(facts))
-        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${PULL_BEFORE_BOOTSTRAP} Otherwise, bootstrap it with your provisioning tool.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host));
+        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${PULL_BEFORE_BOOTSTRAP} Otherwise, bootstrap it with your provisioning tool.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
     return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
 }
 function adviseInstallingAgent(facts, host) {
     const instructions = describeAgentInstallation(facts, host);
     if (instructions === null)
-        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseAgainstPlaybook */ .Br)(host.host)} Repair the servers, then run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .STATUS */ .XQ);
-    if (canGuardAgent(facts, host) && !isGuardedAgent(host) && !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .isAddedAgent */ .aB)(host)) {
+        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseAgainstPlaybook */ .Br)(host.host)} Repair the servers, then run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ);
+    if (canGuardAgent(facts, host) && !isGuardedAgent(host) && !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__/* .isAddedAgent */ .aB)(host)) {
         const warning = 'Do not run your playbook yet: from an old clone, it could start a second cluster there.';
-        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To guard the host and get the next step, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
+        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${warning} To guard the host and get the next step, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
     }
-    const otherwise = (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .isAddedAgent */ .aB)(host) ? 'revert the edit that adds the host' : 'remove the host from the inventory';
-    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`Install k3s, or ${otherwise}. ${instructions} ${nameCommit(facts)}`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host));
+    const otherwise = (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__/* .isAddedAgent */ .aB)(host) ? 'revert the edit that adds the host' : 'remove the host from the inventory';
+    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`Install k3s, or ${otherwise}. ${instructions} ${nameCommit(facts)}`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
 }
 function nameCommit({ state: { intent } }) {
-    const isProposal = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[intent.mode].report === 'proposal';
+    const isProposal = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMANDS */ .Lo[intent.mode].report === 'proposal';
     const source = isProposal ? 'the inventory of this plan' : `commit ${intent.head.slice(0, 12)}`;
     return `Do that only from ${source}, because an older inventory could start a second cluster.`;
 }
 function canGuardAgent(facts, host) {
-    if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(facts, host))
+    if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(host))
         return false;
     return facts.isAdopted && !host.isMember && !host.hasServerData && !host.node?.ready && !host.isTakenOut;
 }
 function needsGuardsBeforeInstallation(facts, host) {
-    return (0,_core_state_host_facts_js__WEBPACK_IMPORTED_MODULE_6__/* .isUnprovisionedServer */ .B)(host) || canGuardAgent(facts, host);
+    return (0,_core_state_host_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .isUnprovisionedServer */ .B)(host) || canGuardAgent(facts, host);
 }
 function isGuardedAgent({ current }) {
     return current?.hasGuards === true && current.roleFile === 'agent';
@@ -5862,7 +5864,7 @@ function describeAgentInstallation(facts, host) {
     if (canRepairFirstServer || members.recoveries.isUnfinished)
         return null;
     const url = joinUrls.desiredFor(host);
-    const address = (0,_core_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_10__/* .parseJoinUrl */ .lg)(url)?.host;
+    const address = (0,_core_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_9__/* .parseJoinUrl */ .lg)(url)?.host;
     if (address === undefined || joinUrls.isDead(url))
         return null;
     const hasDeclaredBootstrap = cluster.hosts.some(({ declaredBootstrap }) => declaredBootstrap === true);
@@ -5874,11 +5876,11 @@ function adviseInstallingServer(facts, host) {
         : 'could start a second cluster or join etcd unchecked';
     const warning = `Do not run your playbook yet: it ${risk} there.`;
     if (!facts.members.isApiUp)
-        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} Restore the cluster's API first.`);
+        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${warning} Restore the cluster's API first.`);
     if (isFenced(host))
         return adviseInstallingBehindFence(host);
-    if (canFenceBeforeInstallation(facts, host))
-        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To fence the host and get the next step, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
+    if (canFenceBeforeInstallation(host))
+        return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${warning} To fence the host and get the next step, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
     return adviseInstallingAsAgent(host, warning);
 }
 function isFenced(host) {
@@ -5887,8 +5889,8 @@ function isFenced(host) {
 function isFencedByThisRun(host) {
     return host.did('write-role') || host.did('install-guards');
 }
-function canFenceBeforeInstallation({ state }, { current }) {
-    return current?.obstacle === null && !state.intent.skipGuards;
+function canFenceBeforeInstallation({ current }) {
+    return current?.obstacle === null;
 }
 function adviseInstallingBehindFence(host) {
     const lead = isFencedByThisRun(host)
@@ -5896,15 +5898,14 @@ function adviseInstallingBehindFence(host) {
         : 'It is fenced, so';
     const text = `${lead} install k3s. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .reinstallServer */ .Aj)(host.host)} k3s will not start, so the tool may fail while waiting ` +
         'for k3s. Then run:';
-    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host), host.isMember ? (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(host.name) : _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
+    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host), host.isMember ? (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .rejoin */ .AH)(host.name) : _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
 }
 function adviseInstallingAsAgent(host, warning) {
     const { name, current } = host;
-    const reason = current?.obstacle ?? `The ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNamed */ .b7)('install-guards')} is never.`;
-    const text = `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, or reduce ` +
+    const text = `${warning} The host cannot be fenced. ${current?.obstacle} Swap ${name} with an agent in the inventory, or reduce ` +
         `the servers to an odd number without it. List a surviving server first, and commit. Then, and only in a clone that ` +
         `has that commit, install k3s. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .addAgentBeforeApply */ .uP)(host.host)} You can promote ${name} again after you run:`;
-    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, 'agent'), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .installK3s */ .nW)(host), _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
+    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'agent'), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host), _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
 }
 
 
@@ -6180,8 +6181,7 @@ function adviseMove(facts, host, successor) {
     const otherDead = deadServers.filter((name) => name !== host.name);
     const others = otherDead.length === 0 ? '' : `${otherDead.join(', ')} must return, or be replaced in the same edit. `;
     const isPinnedServer = host.host.pinned && host.desiredRole === 'server';
-    const pinVariable = _core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + (host.host.sources.has(`${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}voter_pinned`) ? 'voter_pinned' : 'server_pinned');
-    const unpin = isPinnedServer ? `remove its ${pinVariable} from the inventory and ` : '';
+    const unpin = isPinnedServer ? `remove its ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}voter_pinned from the inventory and ` : '';
     const move = { kind: 'move', host: host.name, to: successor, lost: true };
     const replace = (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .introduceMove */ .TQ)(facts.state.desired.cluster, move, 'replace it:', listLostInOneEdit(facts));
     return {
@@ -7560,8 +7560,7 @@ function rateFailedVoters({ hasQuorum, down, text, names }) {
 }
 function describePendingWork(facts, notes) {
     const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .describeTakenOut */ .XJ)(facts, host)}.`);
-    const relevant = notes.filter(({ code }) => !(code === 'guards-not-in-force' && facts.state.intent.skipGuards));
-    for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
+    for (const [work, group] of Map.groupBy(notes, ({ code }) => PENDING[code])) {
         if (work === undefined)
             continue;
         const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
@@ -7879,7 +7878,9 @@ function diagnoseCluster(facts, stage) {
 /* harmony export */   NA: () => (/* binding */ assessFitness),
 /* harmony export */   _z: () => (/* binding */ suggestSwap)
 /* harmony export */ });
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81513);
 /* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67122);
+
 
 const WAL_FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 const DISK_LIMIT = 10;
@@ -7935,7 +7936,7 @@ function checkLatency(what, value, limit) {
 function checkMemory(kibibytes) {
     if (kibibytes === null || kibibytes >= SERVER_MEMORY)
         return [];
-    return [`total memory is ${formatSize(kibibytes)} (a server needs ${formatSize(SERVER_MEMORY)})`];
+    return [`total memory is ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .formatBytes */ .z)(kibibytes * 1024)} (a server needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .formatBytes */ .z)(SERVER_MEMORY * 1024)})`];
 }
 function formatMetrics({ disk, commit, roundTrip }, text) {
     const availableMemory = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'MemAvailable:');
@@ -7950,10 +7951,10 @@ function formatMetrics({ disk, commit, roundTrip }, text) {
     if (roundTrip !== null)
         lines.push(`round trip ${formatTime(roundTrip)}`);
     if (availableMemory !== null)
-        lines.push(`memory available ${formatSize(availableMemory)}`);
+        lines.push(`memory available ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .formatBytes */ .z)(availableMemory * 1024)}`);
     if (databaseBytes !== null) {
-        const quota = quotaBytes ? ` of at most ${formatSize(quotaBytes / 1024)}` : '';
-        lines.push(`database ${formatSize(databaseBytes / 1024)}${quota}`);
+        const quota = quotaBytes ? ` of at most ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .formatBytes */ .z)(quotaBytes)}` : '';
+        lines.push(`database ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .formatBytes */ .z)(databaseBytes)}${quota}`);
     }
     if (leaderChanges !== null)
         lines.push(`leader changes ${leaderChanges}`);
@@ -7971,10 +7972,6 @@ function explainMissingMetrics(age) {
 }
 function formatTime(milliseconds) {
     return `${Number(milliseconds.toPrecision(milliseconds < 1000 ? 2 : 3))} ms`;
-}
-function formatSize(kibibytes) {
-    const mebibytes = kibibytes / 1024;
-    return mebibytes < 1000 ? `${Math.ceil(mebibytes)} MiB` : `${(mebibytes / 1024).toFixed(1)} GiB`;
 }
 function suggestSwap({ hosts }, all) {
     const pinned = new Set(hosts.filter((host) => host.pinned).map(({ name }) => name));
@@ -8256,23 +8253,16 @@ function describeFlags(flags, names) {
 /* harmony export */   z_: () => (/* binding */ causeAtHost)
 /* harmony export */ });
 /* harmony import */ var _join_urls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(11457);
-/* harmony import */ var _topology_assign_roles_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16579);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71185);
-/* harmony import */ var _variable_edits_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(93144);
+/* harmony import */ var _topology_assign_roles_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16579);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
+/* harmony import */ var _variable_edits_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93144);
 
 
 
 
 const MAX_EDITS = 200;
-const ROLE_VARIABLES = [
-    ..._variables_js__WEBPACK_IMPORTED_MODULE_1__/* .HOST_ROLE_VARIABLES */ .Ct,
-    'node_role',
-    'bootstrap',
-    'node_mode',
-    'server_pinned',
-    'server_eligible',
-];
-const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode', 'server_pinned', 'server_eligible'];
+const ROLE_VARIABLES = [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .HOST_ROLE_VARIABLES */ .Ct, 'node_role', 'bootstrap', 'node_mode'];
+const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode'];
 const ADDRESS_VARIABLES = ['node_address', 'node_name', 'tailnet_domain'];
 const RULE_SETTINGS = { max_servers: 'maxServers', datastore: 'datastore' };
 class CauseFinder {
@@ -8293,7 +8283,7 @@ class CauseFinder {
         return this.#appended;
     }
     ownRoleEdit(before, after) {
-        return (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_2__/* .findVariableEdit */ .O)(before, after, ROLE_VARIABLES);
+        return (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .findVariableEdit */ .O)(before, after, ROLE_VARIABLES);
     }
     ofRole(before, after) {
         return (this.ownRoleEdit(before, after) ??
@@ -8301,13 +8291,13 @@ class CauseFinder {
             causeAtHost(after, `host order assigns the ${after.role} role to ${after.name}`));
     }
     ofJoinUrl(before, after) {
-        const ownEdit = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_2__/* .findVariableEdit */ .O)(before, after, ['server_url']);
+        const ownEdit = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .findVariableEdit */ .O)(before, after, ['server_url']);
         if (ownEdit !== null)
             return ownEdit;
         const usesBootstrapUrl = (cluster, url) => url === null || url === bootstrapUrl(cluster);
         if (usesBootstrapUrl(this.#base, before.joinUrl) && usesBootstrapUrl(this.#head, after.joinUrl))
             return this.ofBootstrap(after);
-        return (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_2__/* .findVariableEdit */ .O)(before, after, _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ENDPOINT_VARIABLES */ .ci) ?? this.ofBootstrap(after);
+        return (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .findVariableEdit */ .O)(before, after, _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENDPOINT_VARIABLES */ .ci) ?? this.ofBootstrap(after);
     }
     ofBootstrap(affected) {
         const current = this.#head.hosts.find((host) => host.name === this.#head.bootstrap);
@@ -8316,7 +8306,7 @@ class CauseFinder {
         if (current !== undefined && currentAtBase !== undefined) {
             if (currentAtBase === previous)
                 return findAddressEdit(previous, current, affected);
-            const ownEdit = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_2__/* .findVariableEdit */ .O)(currentAtBase, current, BOOTSTRAP_VARIABLES);
+            const ownEdit = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .findVariableEdit */ .O)(currentAtBase, current, BOOTSTRAP_VARIABLES);
             if (ownEdit !== null)
                 return ownEdit;
         }
@@ -8331,7 +8321,7 @@ class CauseFinder {
     #assignRoles(hosts, settings = this.#head.settings) {
         if (settings === null)
             throw new Error('only readable clusters are compared');
-        return (0,_topology_assign_roles_js__WEBPACK_IMPORTED_MODULE_0__/* .assignRoles */ .L)(hosts, settings);
+        return (0,_topology_assign_roles_js__WEBPACK_IMPORTED_MODULE_2__/* .assignRoles */ .L)(hosts, settings);
     }
     #findEdit(isRestored) {
         this.#edits ??= this.#revertEachEdit();
@@ -8352,7 +8342,7 @@ class CauseFinder {
             return [];
         const edits = [];
         for (const [variable, field] of Object.entries(RULE_SETTINGS)) {
-            const cause = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_2__/* .findVariableEdit */ .O)(before, after, [variable]);
+            const cause = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .findVariableEdit */ .O)(before, after, [variable]);
             if (cause === null)
                 continue;
             edits.push({ cause, revert: () => this.#assignRoles(hosts, { ...settings, [field]: baseSettings[field] }) });
@@ -8369,7 +8359,7 @@ class CauseFinder {
                 edits.push({ cause, revert: () => this.#assignRoles(hosts.toSpliced(index, 1)) });
                 continue;
             }
-            const cause = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_2__/* .findVariableEdit */ .O)(before, host, BOOTSTRAP_VARIABLES);
+            const cause = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .findVariableEdit */ .O)(before, host, BOOTSTRAP_VARIABLES);
             if (cause === null)
                 continue;
             edits.push({ cause, revert: () => this.#assignRoles(hosts.with(index, { ...before, name: host.name })) });
@@ -8407,8 +8397,8 @@ class CauseFinder {
     }
 }
 function findAddressEdit(before, after, affected) {
-    const portFlags = _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .FLAG_VARIABLES */ .b7.filter((name) => [before, after].some((host) => host.joinPortVariable === name));
-    const edit = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_2__/* .findVariableEdit */ .O)(before, after, [...ADDRESS_VARIABLES, 'api_port', ...portFlags]);
+    const portFlags = _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .FLAG_VARIABLES */ .b7.filter((name) => [before, after].some((host) => host.joinPortVariable === name));
+    const edit = (0,_variable_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .findVariableEdit */ .O)(before, after, [...ADDRESS_VARIABLES, 'api_port', ...portFlags]);
     return edit ?? causeAtHost(affected, `the address of ${after.name} changed`, after.name);
 }
 function nameRemovedHost({ name, connection }, head) {
@@ -8418,19 +8408,19 @@ function causeAtHost(host, reason, subject = host.name) {
     return { commit: 'head', file: host.location.file, line: host.location.line, reason, subject };
 }
 function findRoleVariable({ sources, declaredBootstrap, runtime }) {
-    if (sources.has(`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_role`))
-        return `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_role`;
-    if (sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLE_SOURCE */ .Zh))
-        return _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLE_SOURCE */ .Zh;
+    if (sources.has(`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}node_role`))
+        return `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}node_role`;
+    if (sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_SOURCE */ .Zh))
+        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_SOURCE */ .Zh;
     if (declaredBootstrap === true)
-        return `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}bootstrap`;
-    return runtime === 'native' && !sources.has(`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}runtime`) ? `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_mode` : null;
+        return `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}bootstrap`;
+    return runtime === 'native' && !sources.has(`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}runtime`) ? `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}node_mode` : null;
 }
 function describeRoleReason(host) {
     const variable = findRoleVariable(host);
     if (variable === null)
         return 'the order of hosts';
-    return variable === _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLE_SOURCE */ .Zh ? (host.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLE_SOURCE */ .Zh)?.value ?? '') : `its ${variable}`;
+    return variable === _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_SOURCE */ .Zh ? (host.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_SOURCE */ .Zh)?.value ?? '') : `its ${variable}`;
 }
 function bootstrapUrl(cluster) {
     const host = cluster.hosts.find((candidate) => candidate.name === cluster.bootstrap);
@@ -8450,6 +8440,8 @@ __webpack_require__.d(__webpack_exports__, {
   f: () => (/* binding */ hasSameAccess)
 });
 
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/core/fleet/addresses.js
 var addresses = __webpack_require__(2180);
 // EXTERNAL MODULE: ./lib/core/fleet/join-urls.js
@@ -8676,6 +8668,7 @@ function endpointWarning({ base, head, pairs }) {
 
 
 
+
 function compareClusters(base, head, noBaseReason = 'there is no base to compare with') {
     if (base === null) {
         const changes = head.hosts.map((host) => buildAddition(host, noBaseReason));
@@ -8806,11 +8799,8 @@ function hasSameAccess(a, b) {
         a.dockerContext === b.dockerContext &&
         a.containers.k3s === b.containers.k3s &&
         a.containers['k3s-agent'] === b.containers['k3s-agent'] &&
-        isSameList(from.options, to.options) &&
-        isSameList(a.composeFiles, b.composeFiles));
-}
-function isSameList(a, b) {
-    return (a.length === 0 && b.length === 0) || JSON.stringify(a) === JSON.stringify(b);
+        (0,external_node_util_.isDeepStrictEqual)(from.options, to.options) &&
+        (0,external_node_util_.isDeepStrictEqual)(a.composeFiles, b.composeFiles));
 }
 function findConnectionEdit(before, host) {
     return ((0,variable_edits/* findVariableEdit */.O)(before, host, ACCESS_VARIABLES) ??
@@ -8829,11 +8819,13 @@ function findConnectionEdit(before, host) {
 /* harmony export */   Xm: () => (/* binding */ withContinuityProblems),
 /* harmony export */   rG: () => (/* binding */ withVaultProblems)
 /* harmony export */ });
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _topology_clusters_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99709);
-/* harmony import */ var _topology_connection_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20442);
-/* harmony import */ var _host_pairs_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65118);
-/* harmony import */ var _possible_renames_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88365);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
+/* harmony import */ var _topology_clusters_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99709);
+/* harmony import */ var _topology_connection_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20442);
+/* harmony import */ var _host_pairs_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(65118);
+/* harmony import */ var _possible_renames_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88365);
+
 
 
 
@@ -8848,9 +8840,9 @@ function findBaseCluster(cluster, head, base) {
     return unmatched.find((each) => shareHost(each, cluster)) ?? null;
 }
 function shareHost(before, after) {
-    const keysOf = (host) => [host.name, (0,_topology_connection_js__WEBPACK_IMPORTED_MODULE_2__/* .machineOf */ .VT)(host.connection)];
+    const keysOf = (host) => [host.name, (0,_topology_connection_js__WEBPACK_IMPORTED_MODULE_3__/* .machineOf */ .VT)(host.connection)];
     const keys = new Set(before.hosts.flatMap(keysOf));
-    const isRenamed = (host) => keys.has((0,_host_pairs_js__WEBPACK_IMPORTED_MODULE_3__/* .effectivePreviousName */ .wj)(before, host) ?? '');
+    const isRenamed = (host) => keys.has((0,_host_pairs_js__WEBPACK_IMPORTED_MODULE_4__/* .effectivePreviousName */ .wj)(before, host) ?? '');
     return after.hosts.some((host) => keysOf(host).some((key) => keys.has(key)) || isRenamed(host));
 }
 function withContinuityProblems(head, base, isListed) {
@@ -8879,11 +8871,11 @@ function invalidate(cluster, problem) {
 function missingCluster({ inventory, clusters }, gone, base) {
     const added = clusters.find((each) => !base?.clusters.some((old) => shareHost(old, each)))?.hosts ?? [];
     const hosts = gone.hosts.map(({ name }) => name).join(', ');
-    const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false and apply, then delete it in a separate commit.${(0,_possible_renames_js__WEBPACK_IMPORTED_MODULE_4__/* .renameHint */ .cE)(gone.hosts, added)}`;
-    return (0,_topology_clusters_js__WEBPACK_IMPORTED_MODULE_1__/* .unreadableCluster */ .CM)(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
+    const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false and apply, then delete it in a separate commit.${(0,_possible_renames_js__WEBPACK_IMPORTED_MODULE_5__/* .renameHint */ .cE)(gone.hosts, added)}`;
+    return (0,_topology_clusters_js__WEBPACK_IMPORTED_MODULE_2__/* .unreadableCluster */ .CM)(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
 }
 function regroupingProblem(before, now, isListed) {
-    const hasSameGroups = JSON.stringify(before.groups) === JSON.stringify(now.groups);
+    const hasSameGroups = (0,node_util__WEBPACK_IMPORTED_MODULE_0__.isDeepStrictEqual)(before.groups, now.groups);
     if (!now.valid || now.hasExplicitGroups || !before.readable || hasSameGroups)
         return null;
     const serverSource = ({ groups }) => JSON.stringify([groups?.roles, groups?.hosts, groups?.servers]);
@@ -8893,7 +8885,7 @@ function regroupingProblem(before, now, isListed) {
     const hosts = before.hosts.filter(isAffected).map(({ name }) => name);
     if (hosts.length === 0)
         return null;
-    const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${before.discoverySummary} Now: ${now.discoverySummary} Correct the group names, list the groups in fleet_role_clusters, or set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('server-groups', 'agent-groups')}. To remove a host, delete it from the inventory.`;
+    const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${before.discoverySummary} Now: ${now.discoverySummary} Correct the group names, list the groups in fleet_role_clusters, or set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .option */ .uK)('server-groups', 'agent-groups')}. To remove a host, delete it from the inventory.`;
     const location = now.hosts[0]?.location ?? { file: null, line: null };
     return { code: 'other-groups', message, ...location, hosts };
 }
@@ -8917,7 +8909,7 @@ function withVaultProblems(head, base, locked) {
         const [value] = hosts.flatMap(({ sources }) => [...sources].flatMap(([name, { file }]) => (file !== null && locked.has(file) ? [{ name, file }] : [])));
         if (value === undefined)
             return cluster;
-        const message = `${value.file} sets ${value.name} and is now encrypted. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('vault-password')}, or keep role and address variables unencrypted.`;
+        const message = `${value.file} sets ${value.name} and is now encrypted. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .option */ .uK)('vault-password')}, or keep role and address variables unencrypted.`;
         const problem = {
             code: 'vault-locked',
             message,
@@ -8942,11 +8934,9 @@ function withVaultProblems(head, base, locked) {
 /* harmony export */   m: () => (/* binding */ withHiddenFileWarnings)
 /* harmony export */ });
 /* harmony import */ var _core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(8763);
-/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64887);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35498);
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69399);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71185);
-
+/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64887);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71185);
 
 
 
@@ -8955,7 +8945,7 @@ function withHiddenFileWarnings(fleet, base, head) {
     const hiddenBefore = new Set((0,_core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__/* .findHiddenFiles */ .Lp)(base).map(({ file }) => file));
     const warnings = (0,_core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__/* .findHiddenFiles */ .Lp)(head)
         .filter(({ file }) => !hiddenBefore.has(file))
-        .map((hidden) => (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .warnAboutFile */ ._4)(hidden.file, { code: 'unread-variables', message: describeHidden(hidden, []) }));
+        .map((hidden) => (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_2__/* .warnAboutFile */ ._4)(hidden.file, { code: 'unread-variables', message: describeHidden(hidden, []) }));
     if (warnings.length === 0)
         return fleet;
     const withWarnings = (cluster) => {
@@ -8983,10 +8973,10 @@ function withHiddenFileProblems(cluster, groups, reader) {
     return { ...cluster, isEnabled: null, valid: false, problems, warnings: [] };
 }
 function controlsFleetRole(name) {
-    return name.startsWith('fleet_role_') || [`${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}role_controller`, _deprecated_js__WEBPACK_IMPORTED_MODULE_1__/* .DEPRECATED_NAMES */ .dn.get(_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLED */ .ez)].includes(name);
+    return name.startsWith('fleet_role_') || name === `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}role_controller`;
 }
 function describeHidden({ file, hiddenBy }, lost) {
-    const effect = lost.length === 0 ? '' : ` That unsets ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(lost)}.`;
+    const effect = lost.length === 0 ? '' : ` That unsets ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(lost)}.`;
     const fix = hiddenBy.endsWith('/') ? 'Move the file into that directory' : 'Merge the two files';
     return `${file} is not read, by Ansible or fleet-role, because ${hiddenBy} hides it.${effect} ${fix}.`;
 }
@@ -9331,9 +9321,7 @@ function takenAddresses({ before, after, removed }) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   O: () => (/* binding */ findVariableEdit)
 /* harmony export */ });
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69399);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71185);
-
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
 
 function findVariableEdit(before, after, shortNames) {
     const subject = after.name;
@@ -9352,7 +9340,7 @@ function findVariableEdit(before, after, shortNames) {
     return null;
 }
 function describeNewValue(host, name, to) {
-    if (name === _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLE_SOURCE */ .Zh)
+    if (name === _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_SOURCE */ .Zh)
         return `${host} is now in ${to.value}`;
     const isObvious = to.source === `host ${host}` || to.source === to.file;
     return `${name} of ${host} changed${formatValue(to)}${isObvious ? '' : ` in ${to.source}`}`;
@@ -9361,22 +9349,19 @@ function formatValue({ shown }) {
     return shown === null ? '' : ` to ${shown}`;
 }
 const FALLBACK_VARIABLES = {
-    node_role: _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLE_SOURCE */ .Zh,
+    node_role: _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_SOURCE */ .Zh,
     api_port: 'api_port',
     node_address: 'ansible_host',
 };
 function listSourceNames(short, before, after) {
     const isFullName = /^(?:ansible_|k3s_|fleet_role_)/.test(short) ||
-        _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ENDPOINT_VARIABLES */ .ci.includes(short) ||
-        _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .FLAG_VARIABLES */ .b7.includes(short);
+        _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENDPOINT_VARIABLES */ .ci.includes(short) ||
+        _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .FLAG_VARIABLES */ .b7.includes(short);
     if (isFullName)
         return [short];
-    const prefixed = _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + short;
-    const deprecated = _deprecated_js__WEBPACK_IMPORTED_MODULE_0__/* .DEPRECATED_NAMES */ .dn.get(prefixed);
-    if (deprecated !== undefined)
-        return [prefixed, deprecated];
+    const prefixed = _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + short;
     const fallback = FALLBACK_VARIABLES[short];
-    if (fallback === undefined || !after.sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLE_SOURCE */ .Zh))
+    if (fallback === undefined || !after.sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_SOURCE */ .Zh))
         return [prefixed];
     const isFallbackOverridden = before.sources.has(prefixed) && after.sources.has(prefixed);
     return isFallbackOverridden ? [prefixed] : [prefixed, fallback];
@@ -9725,9 +9710,9 @@ function enclosingGroup({ groups }, hosts) {
 /* harmony export */   Jy: () => (/* binding */ likelyCollectionGroups),
 /* harmony export */   Mg: () => (/* binding */ byHostOrder),
 /* harmony export */   lS: () => (/* binding */ usesCollection),
-/* harmony export */   yr: () => (/* binding */ findCollectionGroups),
-/* harmony export */   zT: () => (/* binding */ COLLECTION_GROUP)
+/* harmony export */   yr: () => (/* binding */ findCollectionGroups)
 /* harmony export */ });
+/* unused harmony export COLLECTION_GROUP */
 /* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
 /* harmony import */ var _discovered_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99432);
 
@@ -9926,8 +9911,6 @@ __webpack_require__.d(__webpack_exports__, {
   l: () => (/* binding */ findClusters)
 });
 
-// EXTERNAL MODULE: ./lib/core/fleet/deprecated.js
-var deprecated = __webpack_require__(69399);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/fleet/discovery/discovered-cluster.js
@@ -10199,10 +10182,9 @@ var discovery_pins = __webpack_require__(22577);
 
 
 
-
 function findClusters(inventory, inputs) {
-    const { clusterGroups, serverGroups, agentGroups, layout = 'auto' } = inputs;
-    const doInputsAssignRoles = serverGroups.length > 0 || agentGroups.length > 0 || layout !== 'auto';
+    const { clusterGroups, serverGroups, agentGroups } = inputs;
+    const doInputsAssignRoles = serverGroups.length > 0 || agentGroups.length > 0;
     const pins = doInputsAssignRoles ? null : ((0,discovery_pins/* readPins */.LF)(inventory) ?? inputs.defaultPins ?? null);
     if (pins === null)
         return discover(inventory, inputs);
@@ -10212,9 +10194,6 @@ function discoverWithoutPins(inventory) {
     return discover(inventory, { clusterGroups: [], serverGroups: [], agentGroups: [] });
 }
 function discover(inventory, given) {
-    const fixed = byFixedLayout(inventory, given);
-    if (fixed !== null)
-        return fixed;
     const inputs = withNamedGroups(inventory, given);
     if (inputs.serverGroups.length > 0) {
         return findExplicitScopes(inventory, inputs).map((scope) => byRoleGroups(inventory, narrowInputsToScope(inventory, inputs, scope), scope));
@@ -10242,31 +10221,6 @@ function discoverInGroup(inventory, inputs, name, collectionGroups) {
     if (!hasServerGroups && (0,collection_groups/* usesCollection */.lS)(inventory, name))
         return (0,collection_groups/* byHostOrder */.Mg)(inventory, name);
     return byRoleGroups(inventory, inputs, name);
-}
-function byFixedLayout(inventory, inputs) {
-    const { layout = 'auto', clusterGroups } = inputs;
-    if (layout === 'auto' && !(0,deprecated/* usesDeprecatedController */.aA)(inventory))
-        return null;
-    const exists = (name) => inventory.groups.get(name) !== undefined;
-    const names = clusterGroups.length > 0 ? clusterGroups : [collection_groups/* COLLECTION_GROUP */.zT];
-    const looksOrdered = inputs.serverGroups.length === 0 && names.some(exists);
-    if (layout === 'ordered' || (layout === 'auto' && looksOrdered)) {
-        return names.map((name) => exists(name) ? (0,collection_groups/* byHostOrder */.Mg)(inventory, name) : (0,discovered_cluster/* missingGroup */._5)(inventory, name, 'cluster-groups'));
-    }
-    const orDefault = (given, defaults) => given.length > 0 ? given : defaults.filter(exists).slice(0, 1);
-    const serverGroups = orDefault(inputs.serverGroups, ['server', 'master']);
-    const agentGroups = orDefault(inputs.agentGroups, ['agent', 'node']);
-    if (serverGroups.length === 0 && layout === 'groups')
-        return [(0,discovered_cluster/* missingGroup */._5)(inventory, 'server', 'layout')];
-    if (serverGroups.length !== 1 || names.length > 1)
-        return null;
-    const found = byRoleGroups(inventory, { clusterGroups, serverGroups, agentGroups }, null);
-    const name = findSharedParent(inventory, [...serverGroups, ...agentGroups]) ?? names[0] ?? collection_groups/* COLLECTION_GROUP */.zT;
-    if (agentGroups.length > 0)
-        return [{ ...found, name }];
-    const servers = found.members.filter(({ role }) => role === 'server');
-    const discoverySummary = found.discoverySummary && (0,discovered_cluster/* describeRoles */.hI)([servers.length, (0,discovered_cluster/* inGroups */.Am)(serverGroups)]);
-    return [{ ...found, name, members: servers, pin: { servers: serverGroups }, discoverySummary }];
 }
 function findExplicitScopes({ groups }, inputs) {
     const { clusterGroups, serverGroups, agentGroups } = inputs;
@@ -10636,11 +10590,13 @@ function hostsIn({ groups }, names) {
 /* harmony export */   UQ: () => (/* binding */ memberGroupsOf),
 /* harmony export */   e5: () => (/* binding */ hasAutoAgents)
 /* harmony export */ });
-/* harmony import */ var _core_inventory_quoting_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(40931);
-/* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19809);
-/* harmony import */ var _core_inventory_yaml_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(82529);
-/* harmony import */ var _variable_reader_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22524);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71185);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+/* harmony import */ var _core_inventory_quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40931);
+/* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19809);
+/* harmony import */ var _core_inventory_yaml_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(82529);
+/* harmony import */ var _variable_reader_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22524);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(71185);
+
 
 
 
@@ -10660,32 +10616,32 @@ function hasAutoAgents({ groups }, { agents }) {
     return agents?.join() === AUTO && groups.get(AUTO) === undefined;
 }
 function readPins(inventory) {
-    if (!inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_4__/* .PINS */ .$x))
+    if (!inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .PINS */ .$x))
         return null;
     const pins = new Map();
     const seen = new Set();
     for (const host of inventory.groups.hosts.keys()) {
-        const variable = inventory.resolve(host, _variables_js__WEBPACK_IMPORTED_MODULE_4__/* .PINS */ .$x);
+        const variable = inventory.resolve(host, _variables_js__WEBPACK_IMPORTED_MODULE_5__/* .PINS */ .$x);
         if (variable === null || seen.has(variable.written))
             continue;
         seen.add(variable.written);
         const location = { file: variable.file, line: variable.line };
         const invalid = (why, code = 'bad-value') => ({
-            problem: { code, message: `${_variables_js__WEBPACK_IMPORTED_MODULE_4__/* .PINS */ .$x} ${why}.`, ...location, hosts: [] },
+            problem: { code, message: `${_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .PINS */ .$x} ${why}.`, ...location, hosts: [] },
         });
         if (variable.kind === 'unresolved')
             return invalid(variable.why, variable.code);
-        const value = typeof variable.value === 'string' ? ((0,_core_inventory_yaml_js__WEBPACK_IMPORTED_MODULE_2__/* .parseValue */ .$)(variable.value) ?? null) : variable.value;
-        if (!(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_1__/* .isValueMap */ .wj)(value) || Object.keys(value).length === 0)
+        const value = typeof variable.value === 'string' ? ((0,_core_inventory_yaml_js__WEBPACK_IMPORTED_MODULE_3__/* .parseValue */ .$)(variable.value) ?? null) : variable.value;
+        if (!(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_2__/* .isValueMap */ .wj)(value) || Object.keys(value).length === 0)
             return invalid(`must be a mapping such as ${EXAMPLE}`);
         for (const [name, entry] of Object.entries(value)) {
             if (!/^[\p{L}\p{N}_][\p{L}\p{N}_. -]*$/u.test(name))
-                return invalid(`has the cluster name ${(0,_variable_reader_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteFrom */ .Zf)(variable, name)}. Use letters, digits, "_", "-" and "."`);
+                return invalid(`has the cluster name ${(0,_variable_reader_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteFrom */ .Zf)(variable, name)}. Use letters, digits, "_", "-" and "."`);
             const parsed = parsePin(entry, variable);
             if ('fault' in parsed)
-                return invalid(`has an invalid entry ${variable.isConfidential ? _core_inventory_quoting_js__WEBPACK_IMPORTED_MODULE_0__/* .NOT_SHOWN */ .a6 : name}: ${parsed.fault}`);
+                return invalid(`has an invalid entry ${variable.isConfidential ? _core_inventory_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6 : name}: ${parsed.fault}`);
             const first = pins.get(name) ?? { name, pin: parsed, location };
-            if (JSON.stringify(first.pin) !== JSON.stringify(parsed))
+            if (!(0,node_util__WEBPACK_IMPORTED_MODULE_0__.isDeepStrictEqual)(first.pin, parsed))
                 return invalid(`has another entry for ${name} at ${first.location.file}:${first.location.line}. Set it once, for the group all`, 'setting-differs');
             pins.set(name, first);
         }
@@ -10694,7 +10650,7 @@ function readPins(inventory) {
 }
 const EXAMPLE = '{"k3s_cluster": {"servers": ["server"], "agents": ["agent"]}}';
 function parsePin(entry, variable) {
-    if (!(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_1__/* .isValueMap */ .wj)(entry))
+    if (!(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_2__/* .isValueMap */ .wj)(entry))
         return { fault: `each key must be a cluster's name, as in ${EXAMPLE}` };
     const { roles, ...lists } = entry;
     const keys = KEYS.get(roles);
@@ -10702,7 +10658,7 @@ function parsePin(entry, variable) {
         return { fault: 'roles must be order, k3s_control_node or k3s_role. Omit it to use servers and agents' };
     const unknown = Object.keys(lists).find((key) => !keys.allowed.includes(key));
     if (unknown !== undefined)
-        return { fault: `the key ${(0,_variable_reader_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteFrom */ .Zf)(variable, unknown)} does not apply. Use ${keys.allowed.join(', ')}` };
+        return { fault: `the key ${(0,_variable_reader_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteFrom */ .Zf)(variable, unknown)} does not apply. Use ${keys.allowed.join(', ')}` };
     const pin = roles === undefined ? {} : { roles };
     for (const key of keys.allowed) {
         const names = [lists[key] ?? []].flat();
@@ -10795,8 +10751,6 @@ var paths = __webpack_require__(99600);
 var search_rounds = __webpack_require__(57554);
 // EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
 var variables_files = __webpack_require__(8763);
-// EXTERNAL MODULE: ./lib/core/fleet/deprecated.js
-var deprecated = __webpack_require__(69399);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/hidden-variables.js
 var hidden_variables = __webpack_require__(56100);
 // EXTERNAL MODULE: ./lib/core/fleet/discovery/group-names.js
@@ -10878,7 +10832,6 @@ async function variablesElsewhere(files, source, { groups }, clusters) {
 
 
 
-
 function playbookDirOf({ playbookDir }) {
     return playbookDir == null ? null : (0,paths/* normalizePath */.Fd)(playbookDir);
 }
@@ -10895,7 +10848,7 @@ async function scanSources(files, inputs, places, areGuesses = false) {
     for (const location of places) {
         if (areGuesses && !(0,search_rounds/* mayBeInventory */.DR)(contents.get(location.path)))
             continue;
-        const inventory = parseInventory(location, reader, playbookDir, tree);
+        const inventory = new inventory_inventory/* Inventory */.r(location.files, reader, playbookDir, tree);
         const hasHosts = inventory.groups.hosts.size > 0;
         if (!areGuesses || hasHosts)
             plausible.push(location);
@@ -10916,13 +10869,6 @@ async function scanSources(files, inputs, places, areGuesses = false) {
             unclear = candidate;
     }
     return { found, broken, unclear, paths: (0,variables_files/* filesToRead */.lG)(files.entries, plausible, playbookDir) };
-}
-function parseInventory({ path, files }, reader, playbookDir, tree) {
-    const inventory = new inventory_inventory/* Inventory */.r(files, reader, playbookDir, tree);
-    if (playbookDir !== null || !(0,deprecated/* usesDeprecatedController */.aA)(inventory))
-        return inventory;
-    const isFile = files.includes(path);
-    return new inventory_inventory/* Inventory */.r(files, reader, isFile ? (0,paths/* folderOf */.yS)(path) : path);
 }
 function isOtherYaml(candidate) {
     const { inventory, clusters } = candidate;
@@ -10966,15 +10912,17 @@ function chooseDirectoryOrFiles(candidates) {
 /* harmony export */   c2: () => (/* binding */ exportWarnings),
 /* harmony export */   sB: () => (/* binding */ describeSecretsInDump)
 /* harmony export */ });
-/* harmony import */ var _core_inventory_dumps_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10967);
-/* harmony import */ var _core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(91283);
-/* harmony import */ var _core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99600);
-/* harmony import */ var _core_inventory_templates_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90105);
-/* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19809);
-/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(64887);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(37818);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(71185);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+/* harmony import */ var _core_inventory_dumps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10967);
+/* harmony import */ var _core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(91283);
+/* harmony import */ var _core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99600);
+/* harmony import */ var _core_inventory_templates_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90105);
+/* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19809);
+/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(64887);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(37818);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(71185);
+
 
 
 
@@ -10988,35 +10936,35 @@ async function exportWarnings(files, source, inventory, nodes, dumps) {
     const ofDumps = dumps.flatMap((dump) => {
         const { file, origin } = dump;
         const faults = [...describeSecretsInDump(file, inventory), ...describeHiddenVariables(file, inventory, nodes)];
-        if (origin !== null && (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(origin) !== (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(file))
+        if (origin !== null && (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .folderOf */ .yS)(origin) !== (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .folderOf */ .yS)(file))
             faults.push(`${file} does not follow the group_vars and host_vars beside ${origin}.`);
         if (inventory.exports.size > 0)
             faults.push(`${file} is read together with an export, and may add outdated hosts to it.`);
         faults.push(...describeErasableSettings(file, inventory, nodes));
         return faults.length === 0
             ? []
-            : (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_7__/* .warnAboutFile */ ._4)(file, { code: 'unread-variables', message: [...faults, adviseReplacingDump(dump)].join(' ') });
+            : (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_8__/* .warnAboutFile */ ._4)(file, { code: 'unread-variables', message: [...faults, adviseReplacingDump(dump)].join(' ') });
     });
     return [...(await outdatedExports(files, source, inventory, dumps)), ...ofDumps];
 }
 function adviseReplacingDump({ file, origin }) {
-    return `To replace ${file} with an export of only hosts, groups and addresses, run ${(0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteExportCommand */ .gG)(origin ?? 'SOURCE')}${origin === null ? ' with the path of your plugin or script' : ''}.`;
+    return `To replace ${file} with an export of only hosts, groups and addresses, run ${(0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteExportCommand */ .gG)(origin ?? 'SOURCE')}${origin === null ? ' with the path of your plugin or script' : ''}.`;
 }
 async function outdatedExports(files, source, { exports }, dumps) {
     if (exports.size === 0)
         return [];
-    const texts = await (0,_core_inventory_dumps_js__WEBPACK_IMPORTED_MODULE_0__/* .readTexts */ .Z)(files, source.files);
+    const texts = await (0,_core_inventory_dumps_js__WEBPACK_IMPORTED_MODULE_1__/* .readTexts */ .Z)(files, source.files);
     return [...exports].flatMap((path) => {
-        const origin = (0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_1__/* .exportedSource */ .jg)(path) ?? '';
-        const isExportOf = (...paths) => texts.get(path)?.includes(`"${(0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_1__/* .computeExportChecksum */ .Vt)(paths.map((each) => texts.get(each) ?? ''))}"`) === true;
+        const origin = (0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_2__/* .exportedSource */ .jg)(path) ?? '';
+        const isExportOf = (...paths) => texts.get(path)?.includes(`"${(0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_2__/* .computeExportChecksum */ .Vt)(paths.map((each) => texts.get(each) ?? ''))}"`) === true;
         const earlier = source.files
             .slice(0, source.files.indexOf(origin))
             .filter((each) => !exports.has(each) && !dumps.some(({ file }) => file === each));
         if (isExportOf(origin) || isExportOf(...earlier, origin))
             return [];
         const [subject, selection] = earlier.length === 0 ? [origin, origin] : [`${origin} or a source before it`, source.path || '.'];
-        const message = `${subject} has changed since its export, so its hosts and groups may be outdated. Run ${(0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteExportCommand */ .gG)(selection)} and commit the result.`;
-        return (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_7__/* .warnAboutFile */ ._4)(origin, { code: 'unread-inventory', message });
+        const message = `${subject} has changed since its export, so its hosts and groups may be outdated. Run ${(0,_core_inventory_exports_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteExportCommand */ .gG)(selection)} and commit the result.`;
+        return (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_8__/* .warnAboutFile */ ._4)(origin, { code: 'unread-inventory', message });
     });
 }
 function describeSecretsInDump(file, inventory) {
@@ -11025,12 +10973,12 @@ function describeSecretsInDump(file, inventory) {
         ...hosts.values(),
         ...[inventory.groups.get('all'), ...named].flatMap((group) => group?.variables ?? []),
     ];
-    const isSecret = (name, value) => ((0,_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_5__/* .isCredentialName */ .hN)(name) || name.startsWith('vault_')) &&
-        (0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_4__/* .textsIn */ .Ej)(value).some((text) => text !== '' && !(0,_core_inventory_templates_js__WEBPACK_IMPORTED_MODULE_3__/* .isTemplate */ .Fl)(text));
+    const isSecret = (name, value) => ((0,_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_6__/* .isCredentialName */ .hN)(name) || name.startsWith('vault_')) &&
+        (0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_5__/* .textsIn */ .Ej)(value).some((text) => text !== '' && !(0,_core_inventory_templates_js__WEBPACK_IMPORTED_MODULE_4__/* .isTemplate */ .Fl)(text));
     const names = new Set(layers.flatMap((layer) => [...layer].flatMap(([name, each]) => (each.file === file && isSecret(name, each.value) ? name : []))));
     return names.size === 0
         ? []
-        : [`${file} holds ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listNames */ .Zv)([...names])} in plain text. Change any secret that has been pushed.`];
+        : [`${file} holds ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .listNames */ .Zv)([...names])} in plain text. Change any secret that has been pushed.`];
 }
 function describeHiddenVariables(file, inventory, nodes) {
     const hidden = new Map();
@@ -11042,7 +10990,7 @@ function describeHiddenVariables(file, inventory, nodes) {
             if (copy?.file !== file || original === undefined)
                 continue;
             hasCopies = true;
-            if (!isSame(copy.written, original.written))
+            if (!(0,node_util__WEBPACK_IMPORTED_MODULE_0__.isDeepStrictEqual)(copy.written, original.written))
                 hidden.set(`${name} ${original.file}`, original);
         }
     }
@@ -11050,18 +10998,14 @@ function describeHiddenVariables(file, inventory, nodes) {
         return hasCopies ? [`${file} has copies of group_vars, which will override later edits of group_vars.`] : [];
     const described = [...hidden.values()].map((variable) => {
         const { name } = variable;
-        const shown = (0,_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .isKnownVariable */ .m)(name) || _variables_js__WEBPACK_IMPORTED_MODULE_6__/* .VERSION_VARIABLES */ .jF.includes(name) ? (0,_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .sourceOf */ .vz)(variable).shown : null;
+        const shown = (0,_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .isKnownVariable */ .m)(name) || _variables_js__WEBPACK_IMPORTED_MODULE_7__/* .VERSION_VARIABLES */ .jF.includes(name) ? (0,_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .sourceOf */ .vz)(variable).shown : null;
         return `${name}${shown === null ? '' : `: ${shown}`} in ${variable.file}`;
     });
-    return [`${file} has other values that hide ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listNames */ .Zv)(described)}.`];
-}
-function isSame(a, b) {
-    const sorted = (_key, value) => (0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_4__/* .isValueMap */ .wj)(value) ? Object.fromEntries(Object.entries(value).sort(([x], [y]) => (x < y ? -1 : 1))) : value;
-    return JSON.stringify(a, sorted) === JSON.stringify(b, sorted);
+    return [`${file} has other values that hide ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .listNames */ .Zv)(described)}.`];
 }
 function describeErasableSettings(file, inventory, nodes) {
     const isOnlyThere = (values) => values.length > 0 && values.every((each) => each.file === file);
-    const names = [_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ENABLED */ .ez, _variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PINS */ .$x].filter((name) => nodes.some((host) => isOnlyThere(inventory.valuesOf(host, name))));
+    const names = [_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .ENABLED */ .ez, _variables_js__WEBPACK_IMPORTED_MODULE_7__/* .PINS */ .$x].filter((name) => nodes.some((host) => isOnlyThere(inventory.valuesOf(host, name))));
     return names.length === 0
         ? []
         : [
@@ -11154,13 +11098,11 @@ function noClusterProblem(path, candidate) {
 /* harmony import */ var _core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99600);
 /* harmony import */ var _core_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57554);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69399);
-/* harmony import */ var _discovery_group_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(759);
-/* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(50264);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(71185);
-/* harmony import */ var _candidates_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(9663);
-/* harmony import */ var _not_found_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(28082);
-
+/* harmony import */ var _discovery_group_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(759);
+/* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50264);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(71185);
+/* harmony import */ var _candidates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(9663);
+/* harmony import */ var _not_found_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(28082);
 
 
 
@@ -11177,8 +11119,8 @@ async function readInventoryAt(files, inputs, path) {
         const message = `The inventory ${path} is not in this commit. Correct the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .option */ .uK)('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
         return { code: 'no-inventory', message, file: null };
     }
-    const { found, broken, unclear, paths } = await (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .scanSources */ .sQ)(files, inputs, [location]);
-    return found[0] ?? broken ?? { ...(0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .noClusterProblem */ .BX)(location.path, unclear), paths };
+    const { found, broken, unclear, paths } = await (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .scanSources */ .sQ)(files, inputs, [location]);
+    return found[0] ?? broken ?? { ...(0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .noClusterProblem */ .BX)(location.path, unclear), paths };
 }
 async function searchForInventory(files, inputs, previousPath, isEdited) {
     const { entries } = files;
@@ -11189,7 +11131,7 @@ async function searchForInventory(files, inputs, previousPath, isEdited) {
     const skipped = [...rounds.skipped.byName];
     if (search.scanned.has('others'))
         skipped.push(...rounds.skipped.others);
-    if ((0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .isNotFound */ .c4)(selected)) {
+    if ((0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .isNotFound */ .c4)(selected)) {
         const hint = skipped.length === 0 ? '' : ` ${(0,_core_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .describeSkipped */ .At)(entries, skipped)}`;
         const read = [...search.scanned.values()].flatMap(({ paths }) => paths);
         const paths = [...configs, ...read, ...(selected.paths ?? []), ...rounds.skipped.byName];
@@ -11218,7 +11160,7 @@ class InventorySearch {
     }
     async select(previousPath) {
         const first = await this.#selectByRounds(previousPath);
-        const mayBeOverruled = (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .isNotFound */ .c4)(first) ? first.code === 'several-inventories' : !isSetUp(first);
+        const mayBeOverruled = (0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .isNotFound */ .c4)(first) ? first.code === 'several-inventories' : !isSetUp(first);
         if (!mayBeOverruled)
             return first;
         const [enabledBefore] = await this.#readEnabledBefore();
@@ -11227,19 +11169,19 @@ class InventorySearch {
         const enabled = await this.#findOnlyEnabled();
         if (enabled === null)
             return first;
-        return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .isNotFound */ .c4)(first) || enabled.location.path !== first.location.path ? enabled : first;
+        return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .isNotFound */ .c4)(first) || enabled.location.path !== first.location.path ? enabled : first;
     }
     async list() {
         const { found: configured } = await this.#scan('configured', this.#rounds.configured);
         const known = configured.flatMap(({ location }) => location.files);
         const searched = await this.#findAll(({ files }) => !files.some((file) => known.includes(file)));
-        const real = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .chooseDirectoryOrFiles */ .VO)(searched).filter(({ location }) => !(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(location.path));
-        return [...configured, ...real].filter(_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .hasReadableCluster */ .pR);
+        const real = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .chooseDirectoryOrFiles */ .VO)(searched).filter(({ location }) => !(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(location.path));
+        return [...configured, ...real].filter(_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .hasReadableCluster */ .pR);
     }
     async secondInventoryWarnings(selected, isEdited) {
         const isOtherEdited = ({ path, files }) => !(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(path) && !files.some((file) => selected.files.includes(file)) && files.some(isEdited);
-        return (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)(await this.#findAll(isOtherEdited))
-            .filter(_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .hasReadableCluster */ .pR)
+        return (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .bestCandidates */ .rR)(await this.#findAll(isOtherEdited))
+            .filter(_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .hasReadableCluster */ .pR)
             .map(({ location: { path } }) => {
             const message = `${path} also contains a k3s cluster, but this run covers only ${selected.path}. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .option */ .uK)('inventory')}, with one run for each inventory.`;
             return { code: 'second-inventory', message, namesFile: true, file: path, line: null, hosts: [] };
@@ -11253,10 +11195,7 @@ class InventorySearch {
         for (const round of ROUNDS) {
             const result = await this.#scan(round, sources[round]);
             this.scanned.set(round, result);
-            const fixedPath = this.#findFixedPath(result);
-            if (fixedPath !== undefined)
-                return readInventoryAt(this.#files, this.#inputs, fixedPath);
-            const best = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)(result.found);
+            const best = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .bestCandidates */ .rR)(result.found);
             const [first] = best;
             if (first === undefined) {
                 const isMeant = round === 'configured' || round === 'previous';
@@ -11269,23 +11208,18 @@ class InventorySearch {
                 continue;
             }
             if (!(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(first.location.path) || (round === 'configured' && (await this.#isExampleInUse(first))))
-                return best.length > 1 ? (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .ambiguousInventories */ .R_)(best) : this.#withStaticAlternatives(first);
+                return best.length > 1 ? (0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .ambiguousInventories */ .R_)(best) : this.#withStaticAlternatives(first);
             if (examples.length === 0)
                 examples = best;
         }
         return withoutPinnedGroups ?? this.#fallBack(examples);
     }
     async #isExampleInUse(example) {
-        if (!(0,_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .hasEnabledCluster */ .Ui)(example))
+        if (!(0,_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .hasEnabledCluster */ .Ui)(example))
             return false;
         const real = await this.#findOnlyEnabled();
         const enablingFile = findEnablingFile(example);
         return real === null || enablingFile === null || enablingFile !== findEnablingFile(real);
-    }
-    #findFixedPath({ found }) {
-        if (!found.some(({ inventory }) => (0,_deprecated_js__WEBPACK_IMPORTED_MODULE_4__/* .usesDeprecatedController */ .aA)(inventory)))
-            return undefined;
-        return _deprecated_js__WEBPACK_IMPORTED_MODULE_4__/* .FIXED_INVENTORY_PATHS */ .jn.find((path) => (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(this.#files.entries, path) !== null);
     }
     #fallBack(examples) {
         const { configured, missing } = this.#rounds;
@@ -11297,13 +11231,13 @@ class InventorySearch {
             if (broken !== null && outranksExample(broken) && isMeantAsInventory(broken))
                 return broken;
             if (unclear !== null && outranksExample(unclear))
-                return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .noClusterProblem */ .BX)(unclear.location.path, unclear);
+                return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .noClusterProblem */ .BX)(unclear.location.path, unclear);
         }
         if (missing[0] !== undefined)
-            return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .missingConfiguredInventory */ .Z8)(missing[0]);
+            return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .missingConfiguredInventory */ .Z8)(missing[0]);
         if (example === undefined)
-            return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .noInventoryProblem */ .V4)();
-        return examples.length > 1 ? (0,_not_found_js__WEBPACK_IMPORTED_MODULE_8__/* .ambiguousInventories */ .R_)(examples) : withExampleWarning(example);
+            return (0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .noInventoryProblem */ .V4)();
+        return examples.length > 1 ? (0,_not_found_js__WEBPACK_IMPORTED_MODULE_7__/* .ambiguousInventories */ .R_)(examples) : withExampleWarning(example);
     }
     async #readEnabledBefore() {
         const { enabledBefore } = this.#inputs;
@@ -11313,7 +11247,7 @@ class InventorySearch {
     async #findOnlyEnabled() {
         const named = this.scanned.get('byName') ?? (await this.#scan('byName', this.#rounds.byName));
         const guessed = this.scanned.get('others') ?? (await this.#scan('others', this.#rounds.others));
-        const [only, another] = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)([...named.found, ...guessed.found]).filter((each) => !(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(each.location.path) && (0,_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .hasEnabledCluster */ .Ui)(each));
+        const [only, another] = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .bestCandidates */ .rR)([...named.found, ...guessed.found]).filter((each) => !(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(each.location.path) && (0,_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .hasEnabledCluster */ .Ui)(each));
         return only !== undefined && another === undefined ? only : null;
     }
     async #withStaticAlternatives(selected) {
@@ -11321,8 +11255,8 @@ class InventorySearch {
         const dynamic = dynamicIn(selected);
         if (dynamic === undefined)
             return selected;
-        const isUsable = (each) => dynamicIn(each) === undefined && !(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(each.location.path) && (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .hasReadableCluster */ .pR)(each);
-        const usable = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .bestCandidates */ .rR)((await this.#findAll(() => true)).filter(isUsable));
+        const isUsable = (each) => dynamicIn(each) === undefined && !(0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isExample */ .tG)(each.location.path) && (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .hasReadableCluster */ .pR)(each);
+        const usable = (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .bestCandidates */ .rR)((await this.#findAll(() => true)).filter(isUsable));
         if (usable.length === 0)
             return selected;
         const choices = usable.map(({ location }) => `"${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOptionValue */ .NK)('inventory', location.path)}"`).join(' or ');
@@ -11336,14 +11270,14 @@ class InventorySearch {
         return [...named.found, ...guessed.found];
     }
     #scan(round, sources) {
-        return (0,_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .scanSources */ .sQ)(this.#files, this.#inputs, sources, round === 'others');
+        return (0,_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .scanSources */ .sQ)(this.#files, this.#inputs, sources, round === 'others');
     }
 }
 function findEnablingFile({ clusters }) {
-    return clusters.find(({ isEnabled }) => isEnabled)?.hosts[0]?.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ENABLED */ .ez)?.file ?? null;
+    return clusters.find(({ isEnabled }) => isEnabled)?.hosts[0]?.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .ENABLED */ .ez)?.file ?? null;
 }
 function hasOnlyForeignPins({ isCertain, inventory, clusters }) {
-    return !isCertain && inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PINS */ .$x) && clusters.every(_candidates_js__WEBPACK_IMPORTED_MODULE_7__/* .lacksGroup */ ._O);
+    return !isCertain && inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .PINS */ .$x) && clusters.every(_candidates_js__WEBPACK_IMPORTED_MODULE_6__/* .lacksGroup */ ._O);
 }
 function isMeantAsInventory({ location, inventory: { problems, groups } }) {
     const hasUsualName = /(?:^|\/)(?:hosts|inventory)(?:\.\w+)?$/.test(location.path);
@@ -11351,10 +11285,10 @@ function isMeantAsInventory({ location, inventory: { problems, groups } }) {
         return true;
     if (problems.some(({ code }) => code !== 'bad-structure'))
         return true;
-    return groups.named.some(({ name }) => (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_5__/* .isK3sName */ .zS)(name) || (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_5__/* .parseRoleGroupName */ .UL)(name) !== null);
+    return groups.named.some(({ name }) => (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_4__/* .isK3sName */ .zS)(name) || (0,_discovery_group_names_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleGroupName */ .UL)(name) !== null);
 }
 function isSetUp({ inventory, clusters }) {
-    const hasVariables = inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ENABLED */ .ez) || inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PINS */ .$x);
+    const hasVariables = inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .ENABLED */ .ez) || inventory.defines(_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .PINS */ .$x);
     const mayBeEnabled = inventory.problems.length > 0 || clusters.some(({ isEnabled }) => isEnabled !== false);
     return hasVariables || mayBeEnabled;
 }
@@ -11754,16 +11688,14 @@ function findManuallyRestartedServer({ hosts, servers }) {
 /* harmony export */ });
 /* harmony import */ var _core_inventory_templates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90105);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35498);
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69399);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71185);
-
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71185);
 
 
 
 
 const OVERRIDE = 'docker-compose.fleet-role.yml';
-const COMPOSE_FILES = `${_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .PREFIX */ .H3}compose_files`;
+const COMPOSE_FILES = `${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}compose_files`;
 function isOverride(path) {
     return path.split('/').at(-1) === OVERRIDE;
 }
@@ -11774,36 +11706,31 @@ function isOverrideListedByPlaybook(host) {
     return takesPartInController(host) || host.declaresOverride;
 }
 function isCollectionComposeHost({ runtime, sources }) {
-    return runtime === 'compose' && !sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .ROLE_SOURCE */ .Zh);
+    return runtime === 'compose' && !sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ROLE_SOURCE */ .Zh);
 }
 function losesOverride(host) {
     return isCollectionComposeHost(host) && !isOverrideListedByPlaybook(host);
 }
-function findSwitchVariable({ sources }) {
-    const deprecated = _deprecated_js__WEBPACK_IMPORTED_MODULE_2__/* .DEPRECATED_NAMES */ .dn.get(_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .ENABLED */ .ez) ?? _variables_js__WEBPACK_IMPORTED_MODULE_3__/* .ENABLED */ .ez;
-    return sources.has(deprecated) ? deprecated : _variables_js__WEBPACK_IMPORTED_MODULE_3__/* .ENABLED */ .ez;
-}
-function composeFilesTemplate(host, own) {
-    const override = `['${OVERRIDE}'] if ${findSwitchVariable(host)} | default(false) | bool else []`;
+function composeFilesTemplate(own) {
+    const override = `['${OVERRIDE}'] if ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLED */ .ez} | default(false) | bool else []`;
     return own === undefined ? `{{ ${override} }}` : `{{ ${own} + (${override}) }}`;
 }
 const OWN_FILES = 'own_compose_files';
 function buildEdit(host) {
     const list = host.sources.get(COMPOSE_FILES);
-    const switchVariable = findSwitchVariable(host);
-    const switchSource = host.sources.get(switchVariable);
+    const switchSource = host.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLED */ .ez);
     const locate = (source) => ({
         file: source?.file ?? null,
         line: source?.line ?? null,
     });
     if (list?.value.includes(OVERRIDE))
-        return { kind: 'enable', location: locate(switchSource), instruction: `Set ${switchVariable} to true.` };
+        return { kind: 'enable', location: locate(switchSource), instruction: `Set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLED */ .ez} to true.` };
     const target = list ?? switchSource;
     const location = locate(target);
     const isIni = /^(?:group|host) /.test(target?.source ?? '') && !/\.(?:ya?ml|json)$/.test(location.file ?? '');
-    const assign = (own) => `${COMPOSE_FILES}${isIni ? '=' : ': '}${JSON.stringify(composeFilesTemplate(host, own))}`;
+    const assign = (own) => `${COMPOSE_FILES}${isIni ? '=' : ': '}${JSON.stringify(composeFilesTemplate(own))}`;
     if (list === undefined) {
-        const instruction = `Run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('init')}, or add this next to ${_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .ENABLED */ .ez}:`;
+        const instruction = `Run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('init')}, or add this next to ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLED */ .ez}:`;
         return { kind: 'add', location, instruction, line: assign() };
     }
     if ((0,_core_inventory_templates_js__WEBPACK_IMPORTED_MODULE_0__/* .isTemplate */ .Fl)(list.value)) {
@@ -11824,7 +11751,7 @@ function overrideEdits(hosts) {
 }
 function droppedOverrideWarnings(declared) {
     return overrideEdits(declared).map(({ hosts, location, instruction, line }) => {
-        const effect = `The next playbook run would remove the guards from ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .listNames */ .Zv)(hosts)}, and recreate the k3s containers that have them without a drain.`;
+        const effect = `The next playbook run would remove the guards from ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .listNames */ .Zv)(hosts)}, and recreate the k3s containers that have them without a drain.`;
         const message = `${effect} ${instruction}${line === undefined ? '' : ` ${line}`}`;
         return { code: 'playbook-drops-guards', message, ...location, hosts };
     });
@@ -11992,8 +11919,6 @@ function recogniseTool(inventory, members) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/topology/declare-cluster.js + 7 modules
 var declare_cluster = __webpack_require__(76171);
-// EXTERNAL MODULE: ./lib/core/fleet/deprecated.js
-var deprecated = __webpack_require__(69399);
 // EXTERNAL MODULE: ./lib/core/fleet/fleet.js
 var fleet = __webpack_require__(50264);
 // EXTERNAL MODULE: ./lib/core/fleet/host-aliases.js
@@ -12307,27 +12232,20 @@ class FlagReader {
 
 
 
-
 const DEFAULT_MAX_SERVERS = 5;
 const DEFAULT_API_PORT = 6443;
 const FULL_NAMES = new Map(variables/* COLLECTION_VARIABLES */.VP.map((short) => [short, variables/* PREFIX */.H3 + short]));
 const prefixed = (short) => FULL_NAMES.get(short) ?? variables/* PREFIX */.H3 + short;
 function readClusterSettings(reader, datastore) {
-    const readSwitch = (variable) => reader.boolean(variable, readFlag(reader, 'role_controller') ?? false);
+    const isControllerOn = reader.boolean(prefixed('role_controller'), false);
     return {
-        isEnabled: (0,deprecated/* readRenamed */.ts)(reader, variables/* ENABLED */.ez, readSwitch),
+        isEnabled: reader.boolean(variables/* ENABLED */.ez, isControllerOn),
         rollsOut: reader.boolean(variables/* ROLLOUT */.Of, false),
         upgradesOnApply: reader.boolean(variables/* UPGRADE */.XU, false),
         maxServers: reader.integer(prefixed('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
         apiPort: reader.integer(reader.nameOf(prefixed('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
         datastore,
     };
-}
-function readFlag(reader, short) {
-    return (0,deprecated/* readRenamed */.ts)(reader, prefixed(short), (variable) => reader.boolean(variable, null));
-}
-function readRuntime(reader) {
-    return (0,deprecated/* readRenamed */.ts)(reader, prefixed('node_mode'), (variable) => reader.choice(variable, ['compose', 'native']));
 }
 function readServerUrl(reader) {
     const isValid = (url) => (0,join_urls/* parseJoinUrl */.lg)(url) !== null;
@@ -12413,11 +12331,8 @@ function readVersion(inventory, reader) {
     const pin = readChecksumPin(inventory, reader.host);
     return { text: (0,k3s_version/* parseK3sVersion */.$t)(text)?.text ?? text, variable, pin, ...reader.location(variable) };
 }
-function endpointVariable(reader) {
-    return reader.isSet(prefixed('controller')) ? 'api_endpoint' : reader.nameOf(...variables/* ENDPOINT_VARIABLES */.ci);
-}
 function readEndpoint(reader) {
-    const endpoint = reader.matching(endpointVariable(reader), (text) => (0,join_urls/* isJoinable */.f5)((0,topology_connection/* withoutBrackets */.o4)(text)), 'a hostname or an IP address, without a scheme or port');
+    const endpoint = reader.matching(reader.nameOf(...variables/* ENDPOINT_VARIABLES */.ci), (text) => (0,join_urls/* isJoinable */.f5)((0,topology_connection/* withoutBrackets */.o4)(text)), 'a hostname or an IP address, without a scheme or port');
     return endpoint === null ? null : (0,topology_connection/* withoutBrackets */.o4)(endpoint);
 }
 function readChecksumPin(inventory, host) {
@@ -12456,7 +12371,6 @@ function readProvisioning(inventory, reader, tool) {
 
 
 
-
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 function declareHost(inventory, member, tool) {
     const { name, location } = member;
@@ -12466,7 +12380,7 @@ function declareHost(inventory, member, tool) {
     const isGroupsLayout = member.role !== null;
     const connection = (0,topology_connection/* readConnection */.dC)(connectionReader);
     const nodeName = reader.text(prefixed('node_name')) ?? (isGroupsLayout ? null : name);
-    const runtime = readRuntime(reader) ?? (isGroupsLayout ? 'native' : 'compose');
+    const runtime = reader.choice(prefixed('node_mode'), ['compose', 'native']) ?? (isGroupsLayout ? 'native' : 'compose');
     const addressReader = isGroupsLayout ? connectionReader : reader;
     const address = readAddress(addressReader, nodeName, member.role, connection.host);
     const endpoint = isGroupsLayout ? readEndpoint(addressReader) : null;
@@ -12486,15 +12400,15 @@ function declareHost(inventory, member, tool) {
         previousName: reader.text(variables/* PREVIOUS_NAME */.WZ),
         address,
         otherAddresses: (0,host_aliases/* readOtherAddresses */.F3)(inventory, name),
-        eligible: readFlag(reader, 'voter_eligible'),
-        pinned: readFlag(reader, 'voter_pinned') ?? false,
+        eligible: reader.boolean(prefixed('voter_eligible'), null),
+        pinned: reader.boolean(prefixed('voter_pinned'), false),
         runtime,
         tool,
         token: (0,token/* readToken */.AI)(inventory, name),
         provisioning: readProvisioning(inventory, lenientReader, tool),
         connection: runtime === 'native' ? { ...connection, become: true } : connection,
         ...readComposeProject(connectionReader, composeFiles),
-        dataDir: (0,deprecated/* readRenamed */.ts)(reader, 'k3s_server_location', (each) => connectionReader.text(each)) ?? DEFAULT_DATA_DIR,
+        dataDir: connectionReader.text('k3s_server_location') ?? DEFAULT_DATA_DIR,
         headscale: readHeadscale(reader),
         etcdLan: readEtcdLan(lenientReader),
         k3sVersion: readVersion(inventory, reader),
@@ -12502,7 +12416,7 @@ function declareHost(inventory, member, tool) {
         sources: listSources(inventory, member),
         read: {
             endpoint,
-            endpointVariable: endpointVariable(reader),
+            endpointVariable: reader.nameOf(...variables/* ENDPOINT_VARIABLES */.ci),
             listenPort: k3s['https-listen-port'],
             tlsSans: readTlsSans(reader),
             lostHosts: reader.texts(variables/* LOST_HOSTS */.jA) ?? [],
@@ -12706,6 +12620,8 @@ function listExclusiveResources(host) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/topology/intended-variable.js
 var intended_variable = __webpack_require__(97590);
+// EXTERNAL MODULE: ./lib/core/fleet/topology/removed-variables.js
+var removed_variables = __webpack_require__(75364);
 // EXTERNAL MODULE: ./lib/core/fleet/topology/validate.js
 var validate = __webpack_require__(36264);
 ;// CONCATENATED MODULE: ./lib/core/fleet/topology/typos.js
@@ -12714,8 +12630,10 @@ var validate = __webpack_require__(36264);
 
 
 
+
 function typoProblems(inventory, hosts) {
     return (0,validate/* mergeByLocation */.D)([
+        ...hosts.flatMap(removed_variables/* removedVariables */.w),
         ...misspeltVariables(inventory, hosts),
         ...hosts.flatMap(variableAsHost),
         ...hosts.flatMap(malformedAddress),
@@ -13043,8 +12961,6 @@ __webpack_require__.d(__webpack_exports__, {
   z: () => (/* binding */ declareCluster)
 });
 
-// EXTERNAL MODULE: ./lib/core/fleet/deprecated.js
-var deprecated = __webpack_require__(69399);
 // EXTERNAL MODULE: ./lib/core/fleet/join-urls.js
 var join_urls = __webpack_require__(11457);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
@@ -13424,7 +13340,6 @@ var validate = __webpack_require__(36264);
 
 
 
-
 function declareCluster(found, declared, problems) {
     const first = declared[0];
     if (first === undefined)
@@ -13438,7 +13353,7 @@ function declareCluster(found, declared, problems) {
     const { bootstrap } = roles;
     const joining = { bootstrap, port: apiPort.port };
     const serverAddresses = declared
-        .filter((host) => servers.includes(host) || isStandby(host))
+        .filter((host) => servers.includes(host) || host.eligible === true)
         .map(({ address }) => address);
     const hosts = declared.map((host) => {
         const { read, ...described } = host;
@@ -13467,7 +13382,6 @@ function declareCluster(found, declared, problems) {
         ...evenServers(found, servers),
         ...apiPort.warnings,
         ...(0,connection_warnings/* connectionWarnings */.o)(declared),
-        ...(0,deprecated/* deprecationWarnings */.qk)(declared),
         ...collectionWarnings(declared, hosts, settings),
         ...(settings.isEnabled ? (0,collection_override/* droppedOverrideWarnings */.aM)(declared) : []),
     ];
@@ -13490,9 +13404,6 @@ function declareCluster(found, declared, problems) {
         hosts,
     };
     return settings.isEnabled ? asEnabled(cluster) : cluster;
-}
-function isStandby({ eligible, sources }) {
-    return eligible === true && sources.has(`${variables/* PREFIX */.H3}voter_eligible`);
 }
 function chooseJoinUrl(host, joining) {
     if (host.serverUrl !== null || host === joining.bootstrap)
@@ -13556,7 +13467,6 @@ function mergeLists(lists) {
 const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
 const ABBREVIATIONS = {
     role: 'node_role',
-    controller: 'role_controller',
     eligible: 'voter_eligible',
     pinned: 'voter_pinned',
 };
@@ -13571,7 +13481,7 @@ function intendedVariable(name) {
 function completeMissingWord(name) {
     if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name))
         return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + name;
-    if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name))
+    if (/^(?:fleet[_-]?role[_-](?:enabled|controller)|github_runner_controller)$/.test(name))
         return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez;
     if (!name.startsWith('github_runner_'))
         return null;
@@ -13588,7 +13498,7 @@ function correctOneTypo(name) {
             return false;
         return isOneTypo(name, known);
     };
-    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .CURRENT_VARIABLES */ .UZ].find(isIntended) ?? null;
+    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .KNOWN_VARIABLES */ .MA].find(isIntended) ?? null;
 }
 function isOneTypo(written, intended) {
     let start = 0;
@@ -13666,6 +13576,40 @@ function textOf({ reader }, short) {
 
 /***/ }),
 
+/***/ 75364:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   h: () => (/* binding */ findRemovedName),
+/* harmony export */   w: () => (/* binding */ removedVariables)
+/* harmony export */ });
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
+
+const RUNTIME = `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}runtime`;
+const REPLACEMENTS = [
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}controller`, _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez],
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}server_eligible`, `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}voter_eligible`],
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}server_pinned`, `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}voter_pinned`],
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}data_dir`, 'k3s_server_location'],
+    [RUNTIME, `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}node_mode`],
+];
+function removedVariables({ name, read: { reader } }) {
+    return REPLACEMENTS.flatMap(([removed, current]) => {
+        if (!reader.isSet(removed))
+            return [];
+        if (removed === RUNTIME && !/^(?:compose|native)$/i.test(reader.textIfKnown(removed) ?? ''))
+            return [];
+        const message = `fleet-role no longer reads ${removed}. Rename it to ${current}, also in any template that uses it.`;
+        return [{ code: 'misspelt-variable', message, ...reader.location(removed), hosts: [name], removedName: removed }];
+    });
+}
+function findRemovedName({ clusters }) {
+    return clusters.flatMap(({ problems }) => problems).find(({ removedName }) => removedName)?.removedName;
+}
+
+
+/***/ }),
+
 /***/ 36264:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -13674,10 +13618,8 @@ function textOf({ reader }, short) {
 /* harmony export */   x: () => (/* binding */ clusterProblems)
 /* harmony export */ });
 /* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19809);
-/* harmony import */ var _deprecated_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69399);
-/* harmony import */ var _join_urls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(11457);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71185);
-
+/* harmony import */ var _join_urls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(11457);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71185);
 
 
 
@@ -13696,12 +13638,12 @@ function mergeByLocation(problems) {
     return [...lines.values()].map((same) => ({ ...same[0], hosts: same.flatMap(({ hosts }) => hosts) }));
 }
 const SETTINGS = {
-    isEnabled: [_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLED */ .ez, `${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}role_controller`, `${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}controller`],
-    rollsOut: [_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .ROLLOUT */ .Of],
-    upgradesOnApply: [_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .UPGRADE */ .XU],
-    maxServers: [`${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}max_servers`],
-    apiPort: [`${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}api_port`, 'api_port'],
-    datastore: [`${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}datastore`],
+    isEnabled: [_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLED */ .ez, `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}role_controller`],
+    rollsOut: [_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ROLLOUT */ .Of],
+    upgradesOnApply: [_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .UPGRADE */ .XU],
+    maxServers: [`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}max_servers`],
+    apiPort: [`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}api_port`, 'api_port'],
+    datastore: [`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}datastore`],
 };
 function settingProblems({ declared }) {
     return Object.entries(SETTINGS).flatMap(([key, names]) => {
@@ -13724,16 +13666,16 @@ function bootstrapProblems({ declared }) {
     const marked = declared.filter((host) => host.declaredBootstrap === true);
     const names = marked.map((host) => host.name);
     if (marked[1] !== undefined) {
-        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}bootstrap is true for ${names.join(', ')}, but only one host can bootstrap a cluster. Set it on one host only.`;
+        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}bootstrap is true for ${names.join(', ')}, but only one host can bootstrap a cluster. Set it on one host only.`;
         problems.push(problemAtVariable(marked[1], 'many-bootstraps', 'bootstrap', message, names));
     }
     for (const host of marked) {
         if (host.nodeRole === 'agent') {
-            const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}bootstrap is true for the agent ${host.name}, but only a server can bootstrap a cluster. Move the variable to a server or remove it.`;
+            const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}bootstrap is true for the agent ${host.name}, but only a server can bootstrap a cluster. Move the variable to a server or remove it.`;
             problems.push(problemAtVariable(host, 'agent-bootstraps', 'bootstrap', message));
         }
         if (host.serverUrl !== null) {
-            const message = `${host.name} cannot both bootstrap the cluster and join ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.serverUrl)}. Remove ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}bootstrap or ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}server_url.`;
+            const message = `${host.name} cannot both bootstrap the cluster and join ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.serverUrl)}. Remove ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}bootstrap or ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}server_url.`;
             problems.push(problemAtVariable(host, 'bootstrap-joins-elsewhere', 'server_url', message));
         }
     }
@@ -13741,20 +13683,19 @@ function bootstrapProblems({ declared }) {
 }
 function serverProblems({ found, declared, settings, roles, servers }) {
     const problems = declared
-        .filter((host) => (0,_deprecated_js__WEBPACK_IMPORTED_MODULE_1__/* .isPinActive */ .qB)(host, settings.isEnabled) && roles.get(host.name) === 'agent')
+        .filter((host) => host.pinned && roles.get(host.name) === 'agent')
         .map((host) => {
-        const variable = host.sources.has(`${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}voter_pinned`) ? 'voter_pinned' : 'server_pinned';
-        const message = `${host.name} would become an agent, but ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}${variable} says that it must stay a server. Make it a server again, or remove that variable.`;
-        return problemAtVariable(host, 'pinned-agent', variable, message);
+        const message = `${host.name} would become an agent, but ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}voter_pinned says that it must stay a server. Make it a server again, or remove that variable.`;
+        return problemAtVariable(host, 'pinned-agent', 'voter_pinned', message);
     });
     const last = servers.at(-1);
     if (last === undefined && !declared.every((host) => host.serverUrl !== null)) {
-        const message = `${found.name} has no servers. Make one host a server, or set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}server_url on every host.`;
+        const message = `${found.name} has no servers. Make one host a server, or set ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}server_url on every host.`;
         problems.push({ code: 'no-servers', message, ...found.location, hosts: [] });
     }
     else if (last !== undefined && settings.datastore === 'sqlite' && servers.length !== 1) {
         const names = servers.map((host) => host.name);
-        const message = `SQLite supports only one server, but the inventory declares ${servers.length} (${names.join(', ')}). Keep one server, or set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}datastore: etcd.`;
+        const message = `SQLite supports only one server, but the inventory declares ${servers.length} (${names.join(', ')}). Keep one server, or set ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}datastore: etcd.`;
         problems.push(problemAtVariable(last, 'sqlite-servers', 'node_role', message, names));
     }
     return problems;
@@ -13764,15 +13705,15 @@ function joinProblems({ declared, settings, bootstrap, servers, joinUrl }) {
     const withoutJoinUrl = servers.length === 0 ? [] : declared.filter((host) => host !== bootstrap && joinUrl(host) === null);
     if (withoutJoinUrl[0] !== undefined) {
         const hosts = withoutJoinUrl.map((host) => host.name);
-        const message = `There is no join URL for ${hosts.join(', ')}, because no server bootstraps the cluster. Remove ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}bootstrap: false or ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}server_url from one server, or set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}server_url on these hosts.`;
+        const message = `There is no join URL for ${hosts.join(', ')}, because no server bootstraps the cluster. Remove ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}bootstrap: false or ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}server_url from one server, or set ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}server_url on these hosts.`;
         problems.push({ code: 'nothing-to-join', message, ...withoutJoinUrl[0].location, hosts });
     }
-    const loopbackServer = servers.find(({ address }) => (0,_join_urls_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopback */ .U9)(address));
+    const loopbackServer = servers.find(({ address }) => (0,_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9)(address));
     const affected = declared.filter((host) => loopbackServer !== undefined &&
         host !== loopbackServer &&
-        (0,_join_urls_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopback */ .U9)((0,_join_urls_js__WEBPACK_IMPORTED_MODULE_3__/* .parseJoinUrl */ .lg)(joinUrl(host) ?? '')?.host ?? ''));
+        (0,_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9)((0,_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .parseJoinUrl */ .lg)(joinUrl(host) ?? '')?.host ?? ''));
     if (loopbackServer !== undefined && affected.length > 0) {
-        const message = `${affected.map(({ name }) => name).join(', ')} would join through the loopback address ${loopbackServer.address}. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}node_address of ${loopbackServer.name} to an address that other nodes can reach.`;
+        const message = `${affected.map(({ name }) => name).join(', ')} would join through the loopback address ${loopbackServer.address}. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_address of ${loopbackServer.name} to an address that other nodes can reach.`;
         problems.push({
             code: 'joins-itself',
             message,
@@ -13781,11 +13722,11 @@ function joinProblems({ declared, settings, bootstrap, servers, joinUrl }) {
         });
     }
     for (const host of declared) {
-        const target = host.serverUrl === null ? null : (0,_join_urls_js__WEBPACK_IMPORTED_MODULE_3__/* .parseJoinUrl */ .lg)(host.serverUrl);
+        const target = host.serverUrl === null ? null : (0,_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .parseJoinUrl */ .lg)(host.serverUrl);
         const names = [host.address, host.connection.host, host.nodeName].map((name) => name?.toLowerCase());
         if (target === null || target.port !== settings.apiPort || !names.includes(target.host))
             continue;
-        const message = `The join URL ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.serverUrl)} of ${host.name} points to the host itself. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}server_url to another server or remove it.`;
+        const message = `The join URL ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.serverUrl)} of ${host.name} points to the host itself. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}server_url to another server or remove it.`;
         problems.push(problemAtVariable(host, 'joins-itself', 'server_url', message));
     }
     return problems;
@@ -13799,15 +13740,15 @@ function nodeNameProblems(declared) {
         if (!isDnsName(host.nodeName)) {
             const lower = host.nodeName.toLowerCase();
             const message = isDnsName(lower)
-                ? `k3s registers ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.nodeName)} in lower case, so fleet-role would not find the node. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}node_name: ${lower} on ${host.name}.`
-                : `${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.nodeName)} is not a valid Kubernetes node name, so k3s could not register it. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}node_name on ${host.name}, using lower-case letters, digits, "-" and ".".`;
+                ? `k3s registers ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.nodeName)} in lower case, so fleet-role would not find the node. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_name: ${lower} on ${host.name}.`
+                : `${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.nodeName)} is not a valid Kubernetes node name, so k3s could not register it. Set ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_name on ${host.name}, using lower-case letters, digits, "-" and ".".`;
             problems.push(problemAtVariable(host, 'bad-node-name', 'node_name', message));
         }
         const other = byName.get(host.nodeName.toLowerCase());
         if (other === undefined)
             byName.set(host.nodeName.toLowerCase(), host);
         else {
-            const message = `${other.name} and ${host.name} have the same node name, ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.nodeName)}. Set a unique ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3}node_name on one of them.`;
+            const message = `${other.name} and ${host.name} have the same node name, ${(0,_core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__/* .show */ .WU)(host.nodeName)}. Set a unique ${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_name on one of them.`;
             problems.push(problemAtVariable(host, 'duplicate-node-name', 'node_name', message, [other.name, host.name]));
         }
     }
@@ -13818,7 +13759,7 @@ function isDnsName(text) {
     return text.length <= 253 && text.split('.').every(isLabel);
 }
 function problemAtVariable(host, code, short, message, hosts = [host.name]) {
-    return { code, message, ...host.read.reader.location(_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .PREFIX */ .H3 + short), hosts };
+    return { code, message, ...host.read.reader.location(_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + short), hosts };
 }
 
 
@@ -14018,6 +13959,49 @@ function adviseSteppingStone(stone, context) {
 function findMissedSteppingStone(from, { steppingStones }) {
     const stone = steppingStones.flatMap((text) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(text) ?? []).find(({ minor }) => minor >= from.minor);
     return stone !== undefined && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareK3sVersions */ .YM)({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;
+}
+
+
+/***/ }),
+
+/***/ 27939:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E: () => (/* binding */ parseAnsibleCfg)
+/* harmony export */ });
+/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(20049);
+
+function parseAnsibleCfg(text) {
+    const sections = new Map();
+    let section = new Map();
+    let open = null;
+    for (const line of (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_0__/* .withLineFeeds */ .g)(text).split('\n')) {
+        const content = line.replace(/(?:^|\s);.*/, '').trim();
+        if (content === '' || content.startsWith('#'))
+            continue;
+        const indent = line.search(/\S/);
+        if (open !== null && indent > open.indent) {
+            open.lines.push(content);
+            continue;
+        }
+        open = null;
+        const [, name] = /^\[([^\]]+)\]/.exec(content) ?? [];
+        const [, key, value = ''] = /^([^=:]+)[=:](.*)/.exec(content) ?? [];
+        if (name !== undefined) {
+            section = sections.get(name) ?? new Map();
+            sections.set(name, section);
+        }
+        else if (key !== undefined) {
+            open = { indent, lines: [value] };
+            section.set(key.trim().toLowerCase(), open.lines);
+        }
+    }
+    return (name, key) => {
+        const own = sections.get(name);
+        const lines = own && (own.get(key) ?? sections.get('DEFAULT')?.get(key));
+        return lines?.join('\n').trim();
+    };
 }
 
 
@@ -15334,7 +15318,9 @@ function withLineFeeds(text) {
 /* harmony export */   uJ: () => (/* binding */ joinPath),
 /* harmony export */   yS: () => (/* binding */ folderOf)
 /* harmony export */ });
-/* harmony import */ var _exports_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(91283);
+/* harmony import */ var node_path_posix__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53916);
+/* harmony import */ var _exports_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(91283);
+
 
 const MAX_FILE_BYTES = 1024 * 1024;
 const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
@@ -15348,10 +15334,10 @@ function hasInventoryName(path) {
     return HAS_INVENTORY_NAME.test(path) && !NOT_SEARCHED.test(path);
 }
 function hasExport(entries, path) {
-    return entries.has((0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .exportPathOf */ .HL)(path));
+    return entries.has((0,_exports_js__WEBPACK_IMPORTED_MODULE_1__/* .exportPathOf */ .HL)(path));
 }
 function withExports(entries, paths) {
-    return paths.flatMap((path) => (hasExport(entries, path) ? [path, (0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .exportPathOf */ .HL)(path)] : path));
+    return paths.flatMap((path) => (hasExport(entries, path) ? [path, (0,_exports_js__WEBPACK_IMPORTED_MODULE_1__/* .exportPathOf */ .HL)(path)] : path));
 }
 function inventoryAt(entries, path) {
     const normal = normalizePath(path);
@@ -15385,18 +15371,10 @@ function folderOf(path) {
     return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
 function normalizePath(path) {
-    if (/^[/~$]/.test(path))
+    const normal = (0,node_path_posix__WEBPACK_IMPORTED_MODULE_0__.normalize)(`${path}/.`);
+    if (/^[/~$]/.test(path) || /^\.\.(?:\/|$)/.test(normal))
         return null;
-    const names = [];
-    for (const name of path.split('/')) {
-        if (name === '' || name === '.')
-            continue;
-        if (name !== '..')
-            names.push(name);
-        else if (names.pop() === undefined)
-            return null;
-    }
-    return names.join('/');
+    return normal === '.' || normal === '/' ? '' : normal;
 }
 
 
@@ -15412,9 +15390,9 @@ function normalizePath(path) {
 /* harmony export */   me: () => (/* binding */ searchRounds)
 /* harmony export */ });
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
+/* harmony import */ var _ansible_cfg_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27939);
 /* harmony import */ var _exports_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(91283);
-/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20049);
 /* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99600);
 
 
@@ -15449,7 +15427,7 @@ function readConfiguredSources(entries, configs) {
     const missing = [];
     for (const [config, bytes] of configs) {
         const sources = [];
-        for (const written of inventoriesIn((0,_line_endings_js__WEBPACK_IMPORTED_MODULE_3__/* .withLineFeeds */ .g)(new TextDecoder().decode(bytes)))) {
+        for (const written of inventoriesIn(new TextDecoder().decode(bytes))) {
             const path = (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .joinPath */ .uJ)((0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(config), written);
             const source = (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .inventoryAt */ .oW)(entries, path);
             if (source !== null)
@@ -15484,17 +15462,15 @@ function findInventoryDirectories(entries, candidates) {
 }
 function describeSkipped(entries, skipped) {
     const byReason = Map.groupBy(skipped, (path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .isSmallFile */ .II)(entries, path) ? `after the first ${MAX_CANDIDATES} candidates` : 'over 1 MiB');
-    const parts = [...byReason].map(([reason, paths]) => `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .listNames */ .Zv)(paths, 3)} (${reason})`);
+    const parts = [...byReason].map(([reason, paths]) => `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .listNames */ .Zv)(paths, 3)} (${reason})`);
     return `The search skipped ${parts.join(' and ')}. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('inventory')} to read an inventory without searching.`;
 }
 function mayBeInventory(content) {
-    const text = new TextDecoder('latin1').decode(content);
+    const text = new TextDecoder().decode(content);
     return /(?:^|[\s{,"'])hosts["']?\s*:|^\[[^\]\n]+\]\s*$/m.test(text) && /server|master|control|runner/i.test(text);
 }
 function inventoriesIn(config) {
-    const defaults = /^\[defaults\]\s*$([\s\S]*?)(?=^\[|$(?![\s\S]))/m.exec(config)?.[1] ?? '';
-    const value = /^([ \t]*)inventory\s*[=:](.*(?:\n\1[ \t]+\S.*)*)/m.exec(defaults)?.[2] ?? '';
-    const paths = value.replace(/[ \t][;#].*$/gm, '').split(/[,\n]/);
+    const paths = (0,_ansible_cfg_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAnsibleCfg */ .E)(config)('defaults', 'inventory')?.split(',') ?? [];
     return paths.flatMap((path) => path.trim() || []);
 }
 
@@ -16774,7 +16750,7 @@ function planFencesBeforeInstallation(facts) {
         return [];
     const steps = [];
     for (const host of facts.hosts) {
-        if (!(0,installation/* needsGuardsBeforeInstallation */.JD)(facts, host) || !(0,installation/* canFenceBeforeInstallation */.rR)(facts, host))
+        if (!(0,installation/* needsGuardsBeforeInstallation */.JD)(facts, host) || !(0,installation/* canFenceBeforeInstallation */.rR)(host))
             continue;
         const isServer = host.desiredRole === 'server';
         const role = isServer ? 'nobody' : 'agent';
@@ -17185,7 +17161,7 @@ function planFileUpdates(facts, host) {
     return FILE_UPDATES.flatMap((update) => update(facts, host, current) ?? []);
 }
 function installGuards({ state }, host, current) {
-    if (current.hasGuards || state.intent.skipGuards)
+    if (current.hasGuards)
         return null;
     if (current.hasEarlierGuards && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .isDriftCheck */ .Ub)(state.intent))
         return null;
@@ -19137,9 +19113,9 @@ function outsideRejoinNote({ state }, { name }, cause) {
     const message = `${cause} The rejoin of ${target} does not change that. Run ${(0,remedy/* quoteCommands */.PH)(remedy/* STATUS */.XQ)} afterwards.`;
     return { code: 'pending-change', message, hosts: [name] };
 }
-function outdatedGuards({ hosts, state }) {
+function outdatedGuards({ hosts }) {
     const names = hosts.filter(({ current }) => current?.hasEarlierGuards).map(({ name }) => name);
-    if (names.length === 0 || state.intent.skipGuards)
+    if (names.length === 0)
         return [];
     const message = `The guards on ${names.join(', ')} are intact, but from an earlier release of fleet-role. The next apply updates them without a restart.`;
     return [{ code: 'guards-outdated', message, hosts: names }];
@@ -19667,7 +19643,7 @@ function describeRemaining(declared, scope) {
 
 function asPlainApply({ desired, observed, intent }) {
     const { maintenance: _, ...withoutMaintenance } = intent;
-    const options = { allowRollback: false, forceUnreachable: false, skipGuards: false, skipsRollout: true };
+    const options = { allowRollback: false, forceUnreachable: false, skipsRollout: true };
     const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined, review: undefined };
     return { desired, observed: { ...observed, done: [] }, intent: { ...withoutMaintenance, ...options, ...run } };
 }
@@ -22247,25 +22223,23 @@ function describeLoss(facts, survivor, request) {
 
 
 
-function planShutdown({ state }, host, why) {
+function planShutdown(host, why) {
     const { current } = host;
     const server = host.service('server');
     if (current === null || server === null || server.state === 'absent')
         return [];
-    const { skipGuards } = state.intent;
     const steps = [];
-    if (!current.hasGuards && !skipGuards)
+    if (!current.hasGuards)
         steps.push((0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'install-guards' }, why));
     if (!host.hasFenceFile)
         steps.push((0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'write-role', role: 'nobody' }, why));
-    const activatesGuards = !server.guarded && !skipGuards;
-    if (activatesGuards) {
+    if (!server.guarded) {
         if (!current.hasGuards)
             return steps;
         steps.push((0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'restart-service', role: 'server' }, why));
     }
     const isDown = server.state === 'stopped' || (server.state === 'held' && host.runsUnderSystemd);
-    if (activatesGuards || !isDown)
+    if (!server.guarded || !isDown)
         steps.push((0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'stop-service', role: 'server' }, why));
     if (host.isUp('agent'))
         steps.push((0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'stop-service', role: 'agent' }, why));
@@ -22282,7 +22256,7 @@ function planSuperseded(facts) {
         return [];
     const why = "The server's datastore is from before the recovery.";
     const hosts = facts.hosts.filter((host) => host.isSuperseded && host.member === 'none' && (0,_access_js__WEBPACK_IMPORTED_MODULE_2__/* .isWritable */ .n)(host) && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .identityBlocker */ .l9)(facts, host) === null);
-    const shutdown = hosts.flatMap((host) => planShutdown(facts, host, why));
+    const shutdown = hosts.flatMap((host) => planShutdown(host, why));
     return shutdown.length > 0 ? shutdown : hosts.map((host) => (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'set-datastore-aside' }, why));
 }
 
@@ -22315,8 +22289,6 @@ var finding = __webpack_require__(38668);
 var conflicts = __webpack_require__(63328);
 // EXTERNAL MODULE: ./lib/core/diagnosis/outage/former-servers.js
 var former_servers = __webpack_require__(90553);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/access.js
@@ -22326,7 +22298,6 @@ var recovery_evidence = __webpack_require__(43954);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/reset-refusals.js
 var reset_refusals = __webpack_require__(98356);
 ;// CONCATENATED MODULE: ./lib/core/plan/recovery/fencing-checks.js
-
 
 
 
@@ -22378,10 +22349,6 @@ function requireForce(facts, host, forced) {
 function checkCanBeFenced(facts, host, forced) {
     if (!host.isProvisioned)
         return [];
-    if (facts.state.intent.skipGuards && host.service('server')?.guarded === false) {
-        const text = `${host.name} cannot be fenced because ${(0,option_names/* bareOption */.kx)('install-guards')} is never. Remove that ${(0,option_names/* optionNoun */.Ev)()}.`;
-        return (0,reset_refusals/* refuseReset */.wV)('guards', [host], text);
-    }
     const refusals = (0,access/* checkAccess */.x)(facts, host);
     return facts.nodeMapping.conflicts.has(host.name) ? refusals : (0,reset_refusals/* offerPowerOff */.jC)(host, refusals, forced);
 }
@@ -22686,11 +22653,13 @@ function forcedRecovery({ name }, { snapshot, rewinds }) {
 /* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(81695);
 /* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(6122);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(81513);
 /* harmony import */ var _etcd_snapshot_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42468);
 /* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(72625);
 /* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(15977);
 /* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48001);
 /* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98356);
+
 
 
 
@@ -22778,7 +22747,7 @@ const checkSpace = (facts, _survivor, { evidence }) => {
         if (disk.kind === 'unknown')
             return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unknown-state', [host], `The free disk space of ${host.name} could not be read: ${disk.why}. Fix that, then run this again.`);
         const { freeBytes, path } = disk.value;
-        const text = `${host.name} has ${(0,_core_preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .formatBytes */ .z3)(freeBytes)} free in ${path}, and its new etcd member needs ${(0,_core_preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .formatBytes */ .z3)(needed)}. Free some space, then run this again.`;
+        const text = `${host.name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_14__/* .formatBytes */ .z)(freeBytes)} free in ${path}, and its new etcd member needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_14__/* .formatBytes */ .z)(needed)}. Free some space, then run this again.`;
         return freeBytes < needed ? (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('no-space', [host], text) : [];
     });
 };
@@ -23080,7 +23049,7 @@ function planControlPlane(facts, survivor, request, record, isReset) {
     const isOld = (host) => !isReset || (!facts.members.recoveries.isCurrent(host.name) && !host.isMember);
     const shutdown = facts.hosts
         .filter((host) => (0,access/* isWritable */.n)(host) && (0,voters/* mayBeServer */.GC)(host) && isOld(host))
-        .flatMap((host) => (0,old_servers/* planShutdown */.m)(facts, host, 'No server of the old cluster may run.'));
+        .flatMap((host) => (0,old_servers/* planShutdown */.m)(host, 'No server of the old cluster may run.'));
     if (shutdown.length > 0)
         return (0,host_plan/* runSteps */.rl)(shutdown);
     if (!isReset) {
@@ -23151,16 +23120,18 @@ function planStart(facts, survivor) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85881);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(35603);
+/* harmony import */ var _core_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(35603);
 /* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14717);
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(19209);
 /* harmony import */ var _core_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(8124);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(35498);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(84957);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(81513);
 /* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48001);
 /* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(43954);
 /* harmony import */ var _reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(98356);
 /* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(99717);
+
 
 
 
@@ -23279,9 +23250,7 @@ const checkSource = (facts, survivor, { snapshot, evidence }) => {
     }
     if (freeBytes >= neededBytes)
         return [];
-    const neededMiB = Math.ceil(neededBytes / 2 ** 20);
-    const freeMiB = Math.floor(freeBytes / 2 ** 20);
-    const message = `${name} needs ${neededMiB} MiB in ${current?.dataDir}/server to copy and reset its datastore, but ${freeMiB} MiB are free. Free some space, then run this again.`;
+    const message = `${name} needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_17__/* .formatBytes */ .z)(neededBytes)} in ${current?.dataDir}/server to copy and reset its datastore, but ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_17__/* .formatBytes */ .z)(freeBytes)} are free. Free some space, then run this again.`;
     return refuse('no-space', message);
 };
 function describeDamage(inspection, snapshot) {
@@ -23312,7 +23281,7 @@ const checkSameMachine = (facts, survivor) => {
     return (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_reset_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
 };
 function findOtherSurvivor(facts, request) {
-    const crashRank = (host) => Number((0,_core_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_17__/* .isCrashingInRecovery */ .um)(host, request.evidence));
+    const crashRank = (host) => Number((0,_core_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_18__/* .isCrashingInRecovery */ .um)(host, request.evidence));
     const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
     const checks = [checkUsableServer, checkSameCluster, checkSource];
     const isUsable = (host) => checks.every((check) => check(facts, host, { ...request, snapshot: null }).length === 0);
@@ -24615,6 +24584,7 @@ function planRepairInOutage(facts, blocked) {
 /* harmony export */   SV: () => (/* binding */ planUpgradeRollback),
 /* harmony export */   S_: () => (/* binding */ replaceRelease),
 /* harmony export */   Xl: () => (/* binding */ isSafeToRollBack),
+/* harmony export */   el: () => (/* binding */ shouldRollBack),
 /* harmony export */   fV: () => (/* binding */ failedBeforeStart),
 /* harmony export */   v3: () => (/* binding */ hasReleaseFailed),
 /* harmony export */   x8: () => (/* binding */ findUnfinishedUpgrade),
@@ -24675,6 +24645,11 @@ function isSafeToRollBack(host, upgrade) {
     if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(version, release))
         return false;
     return host.host.role === 'agent' || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(release, version, !host.isOnSqlite);
+}
+function shouldRollBack(start, host, upgrade) {
+    if (!start.host(host.name)?.isInService && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(upgrade.release, upgrade.before.version ?? ''))
+        return false;
+    return isSafeToRollBack(host, upgrade);
 }
 function planUpgradeRollback(facts, upgrade) {
     const { release, before } = upgrade;
@@ -24804,19 +24779,21 @@ function catchesUpLater(facts, request, host) {
 /* harmony export */   wR: () => (/* binding */ checkCommandDeadline)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15072);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(50264);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3126);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(84957);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38110);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(17146);
+/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58523);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(84957);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38110);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(17146);
+
 
 
 
@@ -24847,13 +24824,13 @@ function orAbandon(record, remedy) {
 }
 function describeUnfinished(facts, record, request) {
     const { target, active } = record;
-    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).backup;
-    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(host, target ?? '');
-    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).backup;
+    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, target ?? '');
+    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
-    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(host.declaredVersion, target));
+    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(host.declaredVersion, target));
     const work = target === null ? 'A restart' : `${isDowngrade ? 'A downgrade' : 'An upgrade'} to ${target}`;
-    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(pending)}`;
+    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
     const activeHost = facts.host(active?.host ?? '');
     if (activeHost?.isCordonedByUs)
@@ -24862,7 +24839,7 @@ function describeUnfinished(facts, record, request) {
         sentences.push(`The new release has not been verified on ${active.host}.`);
     if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)
         sentences.push('The commit has changed, so a playbook would also run on the finished nodes again.');
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findFaultOfHost */ .x6)(facts);
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findFaultOfHost */ .x6)(facts);
     if (fault !== null)
         sentences.push(fault);
     const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
@@ -24876,20 +24853,20 @@ function adviseOnRecord(facts, record, request) {
     const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
     if (reverted !== null)
         return reverted;
-    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTarget */ .P4)([host.host]) === newTarget);
+    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)([host.host]) === newTarget);
     if (newTarget !== null && !isNewTargetHalted)
         return adviseOnNewTarget(facts, record, newTarget);
-    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM);
+    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM);
     if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
         return adviseInstallingDeclared(facts, record, 'To continue,');
     const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
     if (request !== undefined)
         sentences.push(describeDifference(record, request));
-    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
+    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
     let condition = 'If its run has ended';
     if (stoppedAt?.keepsExiting)
         condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
-    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .continuesOnApply */ .mq)(facts))
+    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .continuesOnApply */ .mq)(facts))
         condition = 'Once its workloads are ready, the next apply continues. If you cannot wait';
     let options = '';
     if (record.usesCommand)
@@ -24898,70 +24875,70 @@ function adviseOnRecord(facts, record, request) {
         options = ` without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`;
     const commands = [...listServersInTheWay(facts, record).map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz), resume(record)];
     const wayOn = `${condition}, continue with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...commands)}${options}`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
         sentences.push(`${wayOn}, or give it up with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`);
-    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findFaultOfHost */ .x6)(facts) !== null)
+    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findFaultOfHost */ .x6)(facts) !== null)
         sentences.push(`${wayOn}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
     const remedy = orAbandon(record, record.usesCommand ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(...commands));
     return { text: sentences.join(' '), remedy };
 }
 function listServersInTheWay(facts, { pending }) {
     const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
-    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isMember && host.isTakenOut)) : [];
+    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)((0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).filter(({ isMember }) => isMember)) : [];
 }
 function adviseOnRevertedFix(facts, record) {
-    const fix = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
+    const fix = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
     const host = facts.hosts.find((each) => {
-        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(each);
-        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(declared, record.target);
-        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(each);
+        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(each);
+        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(declared, record.target);
+        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each);
     });
-    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts);
-    if (host === undefined || (hasFixFailed && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).release)))
+    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts);
+    if (host === undefined || (hasFixFailed && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release)))
         return null;
-    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
-    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}.`;
+    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
+    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}.`;
     const next = hasFixFailed
-        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`
-        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
-    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
+        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, resume(record))}`
+        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
+    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
     return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
 }
 function adviseOnNewTarget(facts, record, declared) {
-    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
-    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_9__/* .retargetsRecord */ .X4)(facts, record, record))
+    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
+    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_10__/* .retargetsRecord */ .X4)(facts, record, record))
         return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. ${lead}`);
     const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
         return {
             text: `${cause} To give it up, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`,
             remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(abandon(record)),
         };
-    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
     return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .findServerNeedingRestore */ .Rb)(facts);
+    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server !== undefined) {
-        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
         return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
     }
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const changesRole = failed && role && role !== failed.desiredRole;
-    const edit = changesRole ? `first keep ${failed.name} ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .withArticle */ .vJ)(role)} in the inventory` : '';
-    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO, edit);
+    const edit = changesRole ? `first keep ${failed.name} ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__/* .withArticle */ .vJ)(role)} in the inventory` : '';
+    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, edit);
     return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : remedy) };
 }
 function mayPredateUpgrade({ members, state: { intent } }) {
-    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
+    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
 }
 function findNewTarget(facts, record) {
     if (mayPredateUpgrade(facts))
         return null;
-    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_9__/* .findTarget */ .FB)(facts, record);
+    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_10__/* .findTarget */ .FB)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -24976,7 +24953,7 @@ function describeDifference(record, request) {
     return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
     const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
@@ -24992,22 +24969,22 @@ function describeDeferred(record, hosts) {
     return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
-        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
-        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
+        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
+        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
-    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
+    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
     return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findUnstartedRelease */ .VR)(facts, host) === null)
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
     const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
@@ -25015,8 +24992,8 @@ function checkRejoinAfterUpgrade(facts, host) {
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .openDeadline */ .LH)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
@@ -25755,13 +25732,11 @@ var option_names = __webpack_require__(38758);
 
 function checkPolicies(facts) {
     const { state, hosts, members } = facts;
-    if (state.intent.review === undefined && !state.intent.skipGuards)
+    if (state.intent.review === undefined)
         return [];
     if (!state.observed.isLive || !members.isApiUp)
         return [];
-    return hosts
-        .filter(changesRoleOrMembership)
-        .flatMap((host) => checkReviewed(facts, host) ?? checkGuardsActive(facts, host) ?? []);
+    return hosts.filter(changesRoleOrMembership).flatMap((host) => checkReviewed(facts, host) ?? []);
 }
 function checkReviewed(facts, host) {
     const { desired, intent } = facts.state;
@@ -25781,12 +25756,6 @@ function checkReviewed(facts, host) {
     const message = `${cause} Apply the merge of a pull request whose plan shows this change, or let manual runs accept a plan with ${(0,option_names/* optionValue */.TN)('require-reviewed-plan', 'merges')}.`;
     return { ...refusal, message };
 }
-function checkGuardsActive({ state }, host) {
-    if (!state.intent.skipGuards || !lacksGuards(host))
-        return null;
-    const message = `${describeChange(host)}, but its guards are not active and ${(0,option_names/* bareOption */.kx)('install-guards')} is never. Activate the guards, or remove that ${(0,option_names/* optionNoun */.Ev)()}.`;
-    return { code: 'guards', message, hosts: [host.name] };
-}
 function describeChange({ name, desiredRole }) {
     const change = desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`;
     return `${name} would ${change}`;
@@ -25805,11 +25774,6 @@ function changesRoleOrMembership(host) {
     }
     const isUnlistedServer = host.isUp('server') && (host.isOnSqlite || host.member === 'unknown');
     return !host.isMember && !isUnlistedServer;
-}
-function lacksGuards(host) {
-    const services = [host.service('server'), host.service('agent')];
-    return (host.current?.hasGuards === false ||
-        services.some((service) => service !== null && service.state !== 'absent' && !service.guarded));
 }
 
 ;// CONCATENATED MODULE: ./lib/core/plan/rules/blockers.js
@@ -26066,7 +26030,6 @@ var host_blockers = __webpack_require__(15977);
 
 
 
-const ROLLOUT = (0,remedy/* remedyOf */.SM)({ ...remedy/* APPLY */.pJ, rollout: true });
 function refuse(code, host, message, remedy, retryable = false) {
     const refusal = { code, message, hosts: [host.name], remedy };
     return retryable ? { ...refusal, retryable } : refusal;
@@ -26205,7 +26168,7 @@ const requireFencing = (facts, host) => {
     if ((host.isFenceEnforced && !wouldJoin) || (0,absence/* isGivenUp */.hF)(facts, host))
         return null;
     const message = `${host.name} cannot leave etcd because nothing prevents it from restarting as a server. Activate its guards with ${(0,option_names/* optionValue */.TN)('rollout', true)}, then run this again.`;
-    return refuse('guards', host, message, ROLLOUT);
+    return refuse('guards', host, message, rolloutRemedy(facts));
 };
 const requireNoDependentJoinUrls = (facts, host) => {
     const needsJoinUrl = (other) => other.desiredRole !== 'nobody' &&
@@ -26261,8 +26224,10 @@ function checkServerRestart(facts, host) {
     if (voterCount > 2 || (0,rollout/* rolloutScope */.w)(facts.state) !== 'none')
         return checkVoterRestart(facts, host);
     const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${voterCount === 1 ? 'one server' : 'two servers'}. Run this once with ${(0,option_names/* optionValue */.TN)('rollout', true)} when a short outage is acceptable.`;
-    const run = facts.state.intent.forceUnreachable ? remedy/* FORCED_APPLY */.ns : remedy/* APPLY */.pJ;
-    return refuse('guards', host, message, (0,remedy/* remedyOf */.SM)({ ...run, rollout: true }));
+    return refuse('guards', host, message, rolloutRemedy(facts));
+}
+function rolloutRemedy({ state }) {
+    return (0,remedy/* remedyOf */.SM)({ ...(state.intent.forceUnreachable ? remedy/* FORCED_APPLY */.ns : remedy/* APPLY */.pJ), rollout: true });
 }
 function firstRefusal(rules, facts, host) {
     for (const rule of rules) {
@@ -26955,17 +26920,17 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   ec: () => (/* binding */ estimateSpaceOfMember),
 /* harmony export */   ek: () => (/* binding */ checkDiskSpace),
 /* harmony export */   pJ: () => (/* binding */ checkVersionSkew),
-/* harmony export */   z3: () => (/* binding */ formatBytes),
 /* harmony export */   zV: () => (/* binding */ checkClockSkew)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21405);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19209);
-/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81695);
-/* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93547);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81695);
+/* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(93547);
 /* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6122);
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81513);
 /* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(7063);
 /* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38500);
 /* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62040);
@@ -26980,13 +26945,10 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 
 
 
-const MIB = 2 ** 20;
-const WAL_BYTES = 512 * MIB;
-const RECOMMENDED_BYTES = 2048 * MIB;
-const MINIMUM_BYTES = 16 * MIB;
-function formatBytes(bytes) {
-    return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
-}
+
+const WAL_BYTES = 512 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .MIB */ .D;
+const RECOMMENDED_BYTES = 2048 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .MIB */ .D;
+const MINIMUM_BYTES = 16 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .MIB */ .D;
 function notMeasured(code, host, what, why) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)(code);
     const lead = `The ${what} of ${host.name} could not be read`;
@@ -27007,14 +26969,14 @@ function checkDiskSpace(scope, probes) {
 }
 function checkHostDisk(scope, probes, host, datastoreBytes) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('disk-space');
-    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
+    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
     if (disk.kind === 'unknown')
         return notMeasured('disk-space', host, 'free disk space', disk.why);
     const { path, freeBytes } = disk.value;
     const startsEtcd = scope.joining.includes(host) || scope.has(host, (step) => 'toEtcd' in step);
     const { bytes, purpose } = estimateSpace(startsEtcd, scope.stepsOf(host), datastoreBytes);
-    const need = `${purpose} needs ${formatBytes(bytes)}`;
-    const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${need}.`;
+    const need = `${purpose} needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(bytes)}`;
+    const evidence = `${host.name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(freeBytes)} free in ${path}, and ${need}.`;
     const fix = 'Free some space there, or enlarge the file system.';
     if (freeBytes < bytes)
         return result('failure', [host.name], evidence, fix);
@@ -27046,10 +27008,10 @@ function checkVersionSkew(scope, probes, hosts) {
         .filter((host) => !scope.isStoppedForChange(host))
         .map((host) => {
         const { name } = host;
-        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, name, ({ version }) => version);
+        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, name, ({ version }) => version);
         if (installed.kind === 'unknown')
             return notMeasured('version-skew', host, 'k3s version', installed.why);
-        const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .oldestOf */ .TW)(listReferenceServers(scope).map(({ nodeVersion }) => nodeVersion));
+        const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)(listReferenceServers(scope).map(({ nodeVersion }) => nodeVersion));
         const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseOnOtherRelease */ .x)(host, installed.value, oldest);
         return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
@@ -27058,8 +27020,8 @@ function compareWithServers(scope, probes, installation) {
     const { name, label, installed, maxLag, fix } = installation;
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('version-skew');
     const versionOf = (server) => {
-        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, server.name, ({ version }) => version);
-        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(probed, null);
+        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, server.name, ({ version }) => version);
+        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(probed, null);
     };
     const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
     if (versions.length === 0 || !versions.every((version) => version !== null))
@@ -27067,7 +27029,7 @@ function compareWithServers(scope, probes, installation) {
     const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
     if (versions.every((version) => version === installed))
         return result('pass', [name], evidence);
-    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
+    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
     const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
     const joinsEtcd = scope.joining.some((host) => host.name === name);
@@ -27088,12 +27050,12 @@ function checkClockSkew(scope, probes) {
 }
 function checkHostClock(scope, probes, host) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('clock-skew');
-    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
+    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
     if (own.kind === 'unknown')
         return notMeasured('clock-skew', host, 'clock', own.why);
     let worst = { seconds: 0, peer: '' };
     for (const peer of listReferenceServers(scope)) {
-        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
+        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
         if (other.kind === 'unknown')
             return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
         const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
@@ -27112,7 +27074,7 @@ function checkHostClock(scope, probes, host) {
 }
 function checkConfiguration(scope, configs) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('configuration');
-    const common = (0,_core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_10__/* .findCommonCommands */ .f)(scope.facts.hosts);
+    const common = (0,_core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_11__/* .findCommonCommands */ .f)(scope.facts.hosts);
     return [...configs].flatMap(([name, problems]) => {
         if (problems.kind === 'unknown') {
             const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
@@ -28390,17 +28352,20 @@ function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Vc: () => (/* binding */ statusBlocks),
+/* harmony export */   _y: () => (/* binding */ statusEnding),
 /* harmony export */   lV: () => (/* binding */ statusTitle),
 /* harmony export */   oZ: () => (/* binding */ describeFirstError)
 /* harmony export */ });
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(64887);
+/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(64887);
 /* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(83474);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81513);
 /* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(82850);
 /* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35383);
 /* harmony import */ var _summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(89097);
+
 
 
 
@@ -28439,6 +28404,13 @@ function statusBlocks(status, withSymptoms, mayRestart) {
     const sections = status.clusters.flatMap((cluster) => buildSection(cluster, withSymptoms, mayRestart?.get(cluster.name) ?? []));
     return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
 }
+function statusEnding(status, mayRestart) {
+    const restarts = (0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__/* .describeNextRestarts */ .J)([...(mayRestart?.values() ?? [])].flat());
+    return [...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([statusTitle(status), ...restarts]), ...status.clusters.flatMap(errorBlocks)];
+}
+function errorBlocks({ problems }) {
+    return (0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Errors', problems.filter(({ severity, symptom }) => severity === 'error' && !symptom).map(toItem));
+}
 function describeCluster(cluster) {
     const problems = cluster.problems.filter(({ symptom }) => !symptom);
     const bySeverity = Map.groupBy(problems, ({ severity }) => severity);
@@ -28464,13 +28436,12 @@ function describeHealth(cluster) {
     return 'is unhealthy';
 }
 function buildSection(cluster, withSymptoms, mayRestart) {
-    const errors = cluster.problems.filter(({ severity, symptom }) => severity === 'error' && !symptom);
     const warnings = cluster.problems.filter(({ severity, symptom }) => severity === 'warning' && !symptom);
     const symptoms = withSymptoms ? cluster.problems.filter(({ symptom }) => symptom) : [];
     const candidates = cluster.healthy && cluster.situation === undefined ? cluster.candidates : [];
     return [
         ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([describeCluster(cluster)]),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Errors', errors.map(toItem)),
+        ...errorBlocks(cluster),
         ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([...(0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__/* .describeNextRestarts */ .J)(mayRestart), ...describeLastResort(cluster)]),
         ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Symptoms', symptoms.map(toItem)),
         ...readingBlocks(cluster),
@@ -28556,19 +28527,16 @@ function describeTolerance({ faultTolerance, voters }) {
 function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }) {
     if (datastore === null)
         return 'unknown';
-    const quota = quotaBytes === null ? '' : ` of ${formatBytes(quotaBytes)}`;
-    const size = databaseBytes === null ? 'size unknown' : formatBytes(databaseBytes) + quota;
+    const quota = quotaBytes === null ? '' : ` of ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(quotaBytes)}`;
+    const size = databaseBytes === null ? 'size unknown' : (0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(databaseBytes) + quota;
     if (datastore === 'sqlite')
         return `SQLite, ${size}`;
     if (alarms?.length === 0)
         return `etcd, ${size}, no alarms`;
     return `etcd, ${size}, alarms ${alarms?.join(' and ') ?? 'unknown'}`;
 }
-function formatBytes(bytes) {
-    return bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
-}
 function listCandidateItems(candidates) {
-    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_7__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
+    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_8__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
     const exceedsLimit = candidates.length > _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy;
     return [...groups.values()].map((group) => ({
         code: null,
@@ -37093,6 +37061,24 @@ function firstSentence(text) {
 
 /***/ }),
 
+/***/ 81513:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   D: () => (/* binding */ MIB),
+/* harmony export */   z: () => (/* binding */ formatBytes)
+/* harmony export */ });
+const MIB = 2 ** 20;
+const GIB = 2 ** 30;
+function formatBytes(bytes) {
+    if (bytes >= GIB)
+        return `${(bytes / GIB).toFixed(1)} GiB`;
+    return `${Number((bytes / MIB).toFixed(bytes < 10 * MIB ? 1 : 0))} MiB`;
+}
+
+
+/***/ }),
+
 /***/ 82850:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -37132,7 +37118,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 79574:
+/***/ 22574:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -37149,12 +37135,167 @@ var fleet = __webpack_require__(50264);
 var known = __webpack_require__(19209);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
-// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
-var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 // EXTERNAL MODULE: ./lib/core/text/quoting.js
 var quoting = __webpack_require__(19692);
+// EXTERNAL MODULE: ./lib/adapters/hosts/remote/script.js
+var remote_script = __webpack_require__(19708);
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/format-migration/released.js
+
+const RELEASED = {
+    'fleet-role-is.sh': [
+        'c9a2a899c374715b285e69fb6865c19c14497707b2aec852c9d6b02ecb627c17',
+        '80206a1b15f166f885139a95479767e358e9d20e1f59e04e2b736fc675bc06d8',
+        '48a63bc9bc3198e32974236353ea992884c3711d0e32132b7fcb3ed33a5f7703',
+    ],
+    'node-entrypoint.sh': [
+        'c20310700c7b883d75a0a507ca4e2639d87ec681612a27a0e651217e81a278e6',
+        'ac7d478a8e7dd773355f3afbb013b843f625d697e56e18f96ff1ca0b69cc951f',
+        '5e4c47f51c6584a8822d686e6b20ef99f871f6acf855d6021fe78534695322f9',
+    ],
+    'fleet-role.conf': [
+        '84e40320ef71781d744c31498d642661a1fc335c9b91e37aee0acd03293a9c85',
+        '00364caacb42ba6f9341a95e2869a123e6a9cb02c210fa7f97f7cb5f987b4640',
+        '39415a68918b3050773919685f2c4ea120f93ef3c261abe91d047bb2478c1309',
+        '506af54058a71011f770be13b4f1b0164b5e91fa7fc202fbc43bf4d8eee6216b',
+    ],
+};
+function isReleased(path, text) {
+    return RELEASED[path.replace(/.*\//, '')]?.includes((0,external_node_crypto_.createHash)('sha256').update(text).digest('hex')) === true;
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/format-migration/compose.js
+
+
+
+
+const SCRIPTS = ['fleet-role-is.sh', 'node-entrypoint.sh'];
+const POLICY_FILE = 'fleet-role.d/restart-policy';
+const ENV_COMMENT = '^# fleet-role wrote .*the next line: COMPOSE_FILE=';
+const INSPECT_FORMAT_1 = (0,remote_script/* remoteScript */.m)('adapters/hosts/format-migration/inspect-compose.sh', {
+    SCRIPTS: SCRIPTS.join(' '),
+    ENV_COMMENT,
+});
+function readFormat1(lines) {
+    const linesOf = (name) => {
+        const prefix = `format-1 ${name} `;
+        return lines.flatMap((line) => (line.startsWith(prefix) ? line.slice(prefix.length) : []));
+    };
+    const installed = SCRIPTS.filter((name) => linesOf(name).length > 0);
+    const textOf = (name) => `${linesOf(name).join('\n')}\n`;
+    const outdatedScripts = installed.filter((name) => textOf(name) !== (0,assets/* asset */.LY)(`node/${name}`));
+    return {
+        outdatedScripts,
+        modifiedScripts: outdatedScripts.filter((name) => !isReleased(name, textOf(name))),
+        restartPolicy: linesOf('restart-policy')[0]?.trim() || null,
+        hasEnvComment: linesOf('comment').length > 0,
+    };
+}
+function upgradeScript({ format1, files, dockerError, containers: { server } }) {
+    const commands = format1.outdatedScripts.map((name) => {
+        const temporary = `fleet-role.d/.${name}.new`;
+        const write = `printf '%s' ${(0,quoting/* quote */.hD)((0,assets/* asset */.LY)(`node/${name}`))} >${temporary} && chmod 755 ${temporary}`;
+        return `${write} && ${replace(temporary, `fleet-role.d/${name}`)}`;
+    });
+    if (format1.hasEnvComment) {
+        const write = `create_private "$env" "$env.new" && sed '/${ENV_COMMENT}/d' "$env" >"$env.new"`;
+        commands.push(`${(0,remote_script/* remoteScript */.m)('adapters/hosts/compose/private-file.sh')}env=$(readlink -f .env || echo .env) && ${write} && ${replace('"$env.new"', '"$env"')}`);
+    }
+    if (format1.restartPolicy !== null && files.get('role') === 'server' && dockerError === null) {
+        if (server !== null)
+            commands.push(`docker update --restart=${(0,quoting/* quote */.hD)(format1.restartPolicy)} ${server.id}`);
+        commands.push(`rm -f ${POLICY_FILE}`);
+    }
+    return commands.map((command) => `${command} || exit 1\n`).join('');
+}
+function replace(temporary, path) {
+    return `{ sync ${temporary} 2>/dev/null || sync; } && mv -f ${temporary} ${path}`;
+}
+
+// EXTERNAL MODULE: ./lib/adapters/os/wait.js
+var wait = __webpack_require__(95070);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/crash-loop.js
+
+const JUST_STARTED_SECONDS = 10;
+const STABLE_SECONDS = 60;
+const START_SECONDS = 20;
+const STEADY_SECONDS = 4;
+const countExits = ({ restarts, awaitsRestart }) => restarts + Number(awaitsRestart);
+function assessStability(history) {
+    const { state, awaitsRestart, ageSeconds } = history;
+    if (state !== 'running' && state !== 'starting')
+        return { isCrashLooping: false };
+    const exits = countExits(history);
+    const hasExitedWithin = (seconds) => awaitsRestart || (exits > 0 && Math.abs(ageSeconds) < seconds);
+    const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
+    if (exits > 1 && hasExitedWithin(loopSeconds))
+        return { isCrashLooping: true };
+    if (hasExitedWithin(STABLE_SECONDS))
+        return { isCrashLooping: false, isOnProbation: true };
+    return { isCrashLooping: false };
+}
+async function survivesStart(read) {
+    const sleep = (0,wait/* realSleep */.uk)();
+    let [exits, steady, seconds] = [0, 0, 0];
+    const isCrashLooping = async () => {
+        const history = await read();
+        steady = history.state === 'running' && countExits(history) === exits ? steady + 1 : 0;
+        exits = countExits(history);
+        seconds += 1;
+        return assessStability({ ...history, ageSeconds: 0 }).isCrashLooping === true;
+    };
+    const hasStarted = () => steady >= STEADY_SECONDS * (1 + exits) || seconds >= START_SECONDS * (1 + exits);
+    await sleep(1000);
+    return !(await (0,wait/* waitFor */.fm)(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/recovery/files.js
+
+const MARKER = 'recovering';
+const RECORD = 'recovered';
+const RECOVERY_FILES = [MARKER, RECORD];
+function buildRecoveryFile(step) {
+    if (step.action === 'unmark-recovery')
+        return { name: MARKER, text: null };
+    const [name, value] = step.action === 'mark-recovery' ? [MARKER, step.marker] : [RECORD, step.record];
+    return { name, text: value && JSON.stringify(value).replace(/(?<= ) /g, '\\u0020') };
+}
+function parseRecoveryFiles(directory, read) {
+    const [marker, record] = [parse(read(MARKER)), parse(read(RECORD))];
+    if (marker === 'damaged' || marker?.run === '')
+        return (0,known/* unknown */.L5)(`${directory}/${MARKER} is damaged`);
+    if (record === 'damaged')
+        return (0,known/* unknown */.L5)(`${directory}/${RECORD} is damaged`);
+    return marker === null && record === null ? undefined : (0,known/* known */.eO)({ marker, record: record && asRecord(record) });
+}
+function asRecord({ run: _run, previous: _previous, ...record }) {
+    return record;
+}
+const MAX_ID = 1e11;
+function parse(text) {
+    if (text === undefined)
+        return null;
+    try {
+        const { id, host, snapshot, identity, formerMember, member, run = '', previous } = JSON.parse(text);
+        const earlier = parse(JSON.stringify(previous));
+        const isValid = Number.isInteger(id) &&
+            id > 0 &&
+            id < MAX_ID &&
+            [host, run].every((value) => typeof value === 'string') &&
+            [snapshot, identity, formerMember, member].every((value) => value === null || typeof value === 'string');
+        if (!isValid || earlier === 'damaged')
+            return 'damaged';
+        const marker = { id, host, snapshot, identity, formerMember, member, run };
+        return earlier === null ? marker : { ...marker, previous: asRecord(earlier) };
+    }
+    catch {
+        return 'damaged';
+    }
+}
+
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/output.js
 var remote_output = __webpack_require__(79730);
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/redact-secrets.js
@@ -37241,8 +37382,22 @@ function confirmingTimeouts(connection) {
     };
 }
 
-// EXTERNAL MODULE: ./lib/adapters/hosts/remote/script.js
-var remote_script = __webpack_require__(19708);
+// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
+var step_properties = __webpack_require__(55538);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/remote/restart.js
+
+
+const MARGIN_SECONDS = 5;
+const MINIMUM_SECONDS = 90;
+async function runRestart(connection, script, step) {
+    const remaining = step.deadline === undefined ? (0,step_properties/* restartSeconds */.Xd)(step) : (step.deadline - Date.now()) / 1000;
+    if (remaining < MINIMUM_SECONDS)
+        throw new HostError('The host answered too slowly for k3s to be restarted in time. Check its load, then retry.');
+    return connection.run(script, '', Math.floor(remaining) - MARGIN_SECONDS, { outlivesConnection: true });
+}
+
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
+var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
 var node_flags = __webpack_require__(53268);
 // EXTERNAL MODULE: ./lib/core/state/role-change/taints.js
@@ -37379,50 +37534,6 @@ function findPeerAddress(env, { etcdLan }) {
     return address === declared ? address : '';
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/hosts/recovery/files.js
-
-const MARKER = 'recovering';
-const RECORD = 'recovered';
-const RECOVERY_FILES = [MARKER, RECORD];
-function buildRecoveryFile(step) {
-    if (step.action === 'unmark-recovery')
-        return { name: MARKER, text: null };
-    const [name, value] = step.action === 'mark-recovery' ? [MARKER, step.marker] : [RECORD, step.record];
-    return { name, text: value && JSON.stringify(value).replace(/(?<= ) /g, '\\u0020') };
-}
-function parseRecoveryFiles(directory, read) {
-    const [marker, record] = [parse(read(MARKER)), parse(read(RECORD))];
-    if (marker === 'damaged' || marker?.run === '')
-        return (0,known/* unknown */.L5)(`${directory}/${MARKER} is damaged`);
-    if (record === 'damaged')
-        return (0,known/* unknown */.L5)(`${directory}/${RECORD} is damaged`);
-    return marker === null && record === null ? undefined : (0,known/* known */.eO)({ marker, record: record && asRecord(record) });
-}
-function asRecord({ run: _run, previous: _previous, ...record }) {
-    return record;
-}
-const MAX_ID = 1e11;
-function parse(text) {
-    if (text === undefined)
-        return null;
-    try {
-        const { id, host, snapshot, identity, formerMember, member, run = '', previous } = JSON.parse(text);
-        const earlier = parse(JSON.stringify(previous));
-        const isValid = Number.isInteger(id) &&
-            id > 0 &&
-            id < MAX_ID &&
-            [host, run].every((value) => typeof value === 'string') &&
-            [snapshot, identity, formerMember, member].every((value) => value === null || typeof value === 'string');
-        if (!isValid || earlier === 'damaged')
-            return 'damaged';
-        const marker = { id, host, snapshot, identity, formerMember, member, run };
-        return earlier === null ? marker : { ...marker, previous: asRecord(earlier) };
-    }
-    catch {
-        return 'damaged';
-    }
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/project.js
 
 
@@ -37464,13 +37575,6 @@ function isMounted(container, definition) {
     if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT))
         return false;
     return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
-}
-function mayReplaceEntrypoint(project) {
-    if (!project.belongsToCollection)
-        return true;
-    const isInstalled = (each) => each?.entrypoint === INSTALLED_ENTRYPOINT;
-    const containers = listContainers(project);
-    return (Object.values(project.definitions).some(isInstalled) && (containers.length === 0 || containers.some(isInstalled)));
 }
 function isUp(container) {
     return ['running', 'restarting', 'paused'].includes(container.state);
@@ -37523,18 +37627,12 @@ function sedCommand({ line, text }) {
 function separatorIn(env) {
     return variableIn(env, 'COMPOSE_PATH_SEPARATOR')?.value || ':';
 }
-function overrideText({ definitions, env }, entrypoint) {
+function overrideText({ definitions, env }) {
     const mount = isCollectionEnv(env)
         ? `"./fleet-role.d:${ROLE_MOUNT}:ro"`
         : `{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
-    const services = Object.entries(definitions).map(([role, definition]) => {
-        const start = entrypoint === undefined ? '' : `    entrypoint: [${entrypoint}, ${role}]\n`;
-        return definition === null ? '' : `  ${definition.service}:\n${start}    volumes: [${mount}]\n`;
-    });
-    const purpose = entrypoint === undefined
-        ? 'k3s starts only in the role that fleet-role.d names'
-        : 'both services start through the entrypoint in fleet-role.d';
-    return `# Written by fleet-role: ${purpose}.\nservices:\n${services.join('')}`;
+    const services = Object.values(definitions).map((each) => each === null ? '' : `  ${each.service}:\n    volumes: [${mount}]\n`);
+    return `# Written by fleet-role: k3s starts only in the role that fleet-role.d names.\nservices:\n${services.join('')}`;
 }
 function installOverrideScript(project) {
     const { containers, definitions, env } = project;
@@ -37598,84 +37696,205 @@ function removeManagedFilesScript(host, project) {
         (files.length === 0 ? '' : writeRoleFilesScript(Object.fromEntries(files))));
 }
 
-// EXTERNAL MODULE: external "node:crypto"
-var external_node_crypto_ = __webpack_require__(77598);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/format-migration/released.js
+// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
+var k3s_version = __webpack_require__(3126);
+// EXTERNAL MODULE: ./lib/core/state/observed/preflight-evidence.js
+var preflight_evidence = __webpack_require__(81695);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/sha256.js
 
-const RELEASED = {
-    'fleet-role-is.sh': [
-        'c9a2a899c374715b285e69fb6865c19c14497707b2aec852c9d6b02ecb627c17',
-        '80206a1b15f166f885139a95479767e358e9d20e1f59e04e2b736fc675bc06d8',
-        '48a63bc9bc3198e32974236353ea992884c3711d0e32132b7fcb3ed33a5f7703',
-    ],
-    'node-entrypoint.sh': [
-        'c20310700c7b883d75a0a507ca4e2639d87ec681612a27a0e651217e81a278e6',
-        'ac7d478a8e7dd773355f3afbb013b843f625d697e56e18f96ff1ca0b69cc951f',
-        '5e4c47f51c6584a8822d686e6b20ef99f871f6acf855d6021fe78534695322f9',
-    ],
-    'fleet-role.conf': [
-        '84e40320ef71781d744c31498d642661a1fc335c9b91e37aee0acd03293a9c85',
-        '00364caacb42ba6f9341a95e2869a123e6a9cb02c210fa7f97f7cb5f987b4640',
-        '39415a68918b3050773919685f2c4ea120f93ef3c261abe91d047bb2478c1309',
-        '506af54058a71011f770be13b4f1b0164b5e91fa7fc202fbc43bf4d8eee6216b',
-    ],
-};
-function isReleased(path, text) {
-    return RELEASED[path.replace(/.*\//, '')]?.includes((0,external_node_crypto_.createHash)('sha256').update(text).digest('hex')) === true;
+function sha256(data) {
+    return (0,external_node_crypto_.createHash)('sha256').update(data).digest('hex');
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/hosts/format-migration/compose.js
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/token-digest.js
 
 
 
-
-const SCRIPTS = ['fleet-role-is.sh', 'node-entrypoint.sh'];
-const POLICY_FILE = 'fleet-role.d/restart-policy';
-const ENV_COMMENT = '^# fleet-role wrote .*the next line: COMPOSE_FILE=';
-const INSPECT_FORMAT_1 = (0,remote_script/* remoteScript */.m)('adapters/hosts/format-migration/inspect-compose.sh', {
-    SCRIPTS: SCRIPTS.join(' '),
-    ENV_COMMENT,
-});
-function readFormat1(lines) {
-    const linesOf = (name) => {
-        const prefix = `format-1 ${name} `;
-        return lines.flatMap((line) => (line.startsWith(prefix) ? line.slice(prefix.length) : []));
-    };
-    const installed = SCRIPTS.filter((name) => linesOf(name).length > 0);
-    const textOf = (name) => `${linesOf(name).join('\n')}\n`;
-    const outdatedScripts = installed.filter((name) => textOf(name) !== (0,assets/* asset */.LY)(`node/${name}`));
-    return {
-        outdatedScripts,
-        modifiedScripts: outdatedScripts.filter((name) => !isReleased(name, textOf(name))),
-        restartPolicy: linesOf('restart-policy')[0]?.trim() || null,
-        hasEnvComment: linesOf('comment').length > 0,
-    };
+const TOKEN_DIGEST = (0,assets/* asset */.LY)('adapters/hosts/probes/token-digest.sh');
+function parseTokenDigest(output, label, otherwise) {
+    const [, password, kind, authority] = new RegExp(`^${label} ([0-9a-f]{64}) (\\w+) (.*)$`, 'm').exec(output) ?? [];
+    if (password === undefined)
+        return (0,known/* unknown */.L5)(otherwise);
+    return (0,known/* known */.eO)({ password, isBootstrap: kind === 'bootstrap', authority: authority || null });
 }
-function upgradeScript({ format1, files, dockerError, containers: { server } }) {
-    const commands = format1.outdatedScripts.map((name) => {
-        const temporary = `fleet-role.d/.${name}.new`;
-        const write = `printf '%s' ${(0,quoting/* quote */.hD)((0,assets/* asset */.LY)(`node/${name}`))} >${temporary} && chmod 755 ${temporary}`;
-        return `${write} && ${replace(temporary, `fleet-role.d/${name}`)}`;
+function digestOfToken(token) {
+    const { password, authority } = parseToken(token);
+    if (password === '')
+        return (0,known/* unknown */.L5)('it is empty');
+    return (0,known/* known */.eO)({ password: sha256(password), isBootstrap: /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(password), authority });
+}
+function parseToken(token) {
+    const line = token.trim().replace(/[\r\n]/g, '');
+    const [prefix = '', authority] = /^K10(.*?)::(?:[^:]*:)?/.exec(line) ?? [];
+    return { password: line.slice(prefix.length), authority: authority || null };
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/preflight.js
+
+
+
+
+
+
+
+
+const PREFLIGHT_SECONDS = 90;
+const CONTAINER_DOWN = /is restarting|is not running/;
+const REQUEST_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/requests.sh');
+const INSPECT_INSTALLATION = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/preflight.sh');
+const ETCD_FUNCTIONS = REQUEST_FUNCTIONS + (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/etcd.sh');
+function buildProbeScript({ endpoints, etcd }) {
+    const targets = endpoints.map(({ host, port }, index) => `${index} ${(0,quoting/* quote */.hD)(host)} ${port}`);
+    const lines = [
+        'echo "started $(date +%s)"',
+        etcd ? ETCD_FUNCTIONS : REQUEST_FUNCTIONS,
+        targets.length > 0 ? 'errors_before=$(icmp_errors)' : '',
+        `ports=$(${targets.map((target) => `port ${target} & `).join('')}wait)`,
+        `printf '%s\\n' "$ports"`,
+    ];
+    if (targets.length > 0) {
+        lines.push('[ "$errors_before" != "$(icmp_errors)" ] || ports=', ...targets.map((target) => `recheck ${target}`));
+    }
+    lines.push(TOKEN_DIGEST, INSPECT_INSTALLATION, etcd ? 'etcd_health' : '', 'echo "finished $(date +%s)"');
+    return lines.join('\n');
+}
+async function probeHost(target, request) {
+    const program = request.skipsVersion ? '' : target.program;
+    const command = [...target.execPrefix, 'sh', '-c', buildProbeScript(request), 'sh', target.dataDir, program];
+    const sent = request.clock();
+    const result = await target.connection.run(command.map(quoting/* quote */.hD).join(' '), '', PREFLIGHT_SECONDS);
+    const received = request.clock();
+    if (result.kind === 'exited' && CONTAINER_DOWN.test(result.stderr))
+        return (0,known/* notRunning */.pQ)(describeFailure(result));
+    if (result.kind !== 'done')
+        return (0,known/* unknown */.L5)(describeFailure(result));
+    const fields = new Map([...result.stdout.matchAll(/^(\S+) (.*)$/gm)].map(([, key, value]) => [key, value]));
+    const field = (key) => fields.get(key) ?? '';
+    const ports = request.endpoints.map((endpoint, index) => [
+        (0,preflight_evidence/* formatEndpoint */.T)(endpoint),
+        fields.has(`rejected-${index}`) ? (0,known/* known */.eO)('rejected') : portState(field(`port-${index}`)),
+    ]);
+    const free = / (-?\d+) +\d+% /.exec(field('disk'))?.[1];
+    const min = Number.parseInt(field('finished'), 10) * 1000 - received;
+    const max = (Number.parseInt(field('started'), 10) + 1) * 1000 - sent;
+    const etcd = etcdHealth(field);
+    const isEtcdClosed = (0,known/* valueOr */.dd)(portState(field('etcd-healthy')), null) === 'refused';
+    return (0,known/* known */.eO)({
+        ports: new Map(ports),
+        disk: free === undefined ? unexpected(field('disk')) : (0,known/* known */.eO)({ path: field('path'), freeBytes: Number(free) * 1024 }),
+        datastoreBytes: (Number.parseInt(field('datastore'), 10) || 0) * 1024,
+        version: installedVersion(field('version')),
+        usesCgroupV1: field('cgroup') === 'v1',
+        tokens: {
+            server: parseTokenDigest(result.stdout, 'token', 'server/token cannot be read'),
+            agent: parseTokenDigest(result.stdout, 'agent-token', 'server/agent-token cannot be read'),
+        },
+        clockOffset: Number.isNaN(min + max) ? unexpected(field('started')) : (0,known/* known */.eO)({ min, max }),
+        etcd: etcd.kind === 'unknown' && isEtcdClosed ? (0,known/* notRunning */.pQ)(etcd.why) : etcd,
     });
-    if (format1.hasEnvComment) {
-        const write = `create_private "$env" "$env.new" && sed '/${ENV_COMMENT}/d' "$env" >"$env.new"`;
-        commands.push(`${(0,remote_script/* remoteScript */.m)('adapters/hosts/compose/private-file.sh')}env=$(readlink -f .env || echo .env) && ${write} && ${replace('"$env.new"', '"$env"')}`);
-    }
-    if (format1.restartPolicy !== null && files.get('role') === 'server' && dockerError === null) {
-        if (server !== null)
-            commands.push(`docker update --restart=${(0,quoting/* quote */.hD)(format1.restartPolicy)} ${server.id}`);
-        commands.push(`rm -f ${POLICY_FILE}`);
-    }
-    return commands.map((command) => `${command} || exit 1\n`).join('');
 }
-function replace(temporary, path) {
-    return `{ sync ${temporary} 2>/dev/null || sync; } && mv -f ${temporary} ${path}`;
+function installedVersion(line) {
+    const version = /^\S+ version (\S+)/.exec(line)?.[1];
+    return version === undefined || (0,k3s_version/* parseK3sVersion */.$t)(version) === null ? unexpected(line) : (0,known/* known */.eO)(version);
+}
+function unexpected(output) {
+    return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
+}
+const PORT_STATES = [
+    ['open', /status=0 *$|server returned error|error getting response|bad header line|reset by peer/],
+    ['refused', /Connection refused/],
+    ['rejected', /No route to host|unreachable|connect.*(?:Permission denied|not permitted)/],
+    ['unresolved', /bad address|not known|name resolution|No address associated|does not resolve/],
+    ['filtered', /status=143|timed out/],
+];
+function portState(output) {
+    const [state] = PORT_STATES.find(([, pattern]) => pattern.test(output)) ?? [];
+    return state === undefined ? unexpected(output) : (0,known/* known */.eO)(state);
+}
+function etcdHealth(field) {
+    const health = ['healthy', 'NOSPACE', 'CORRUPT'].find((each) => field(`etcd-${each}`).includes('"health":"true"'));
+    if (health !== undefined)
+        return (0,known/* known */.eO)(health);
+    return field('etcd-healthy').includes(' 503 ') ? (0,known/* known */.eO)('unhealthy') : unexpected(field('etcd-healthy'));
+}
+
+// EXTERNAL MODULE: ./node_modules/shlex/shlex.js
+var shlex = __webpack_require__(95637);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/advice.js
+
+
+
+
+function composeCommand(host, project, ...args) {
+    return commandInProject(host, '', [...fileOptions(host, project), ...args]);
+}
+function commandInProject(host, prefix, args) {
+    const compose = (0,shlex/* join */.fj)([...(0,fleet/* dockerCommand */.Q2)(host), 'compose', '-p', host.composeProject, ...args]);
+    return `${(0,quoting/* enterDirectory */._Y)(host.directory)} && ${prefix}${compose}`;
+}
+function fileOptions(host, { env }) {
+    const needsFiles = host.composeFiles.length > 0 && variableIn(env, 'COMPOSE_FILE') === undefined;
+    return needsFiles ? ['docker-compose.yml', ...host.composeFiles].flatMap((file) => ['-f', file]) : [];
+}
+function definitionToRun(host, { files, definitions }) {
+    const recorded = files.get('role');
+    return definitions[recorded === 'server' || recorded === 'agent' ? recorded : host.role];
+}
+const hasNoContainer = ({ containers }) => containers.server === null && containers.agent === null;
+function restoreCommands(host, project) {
+    const service = definitionToRun(host, project)?.service;
+    if (service === undefined || !hasNoContainer(project) || explainMissedNode(host, project) !== null)
+        return undefined;
+    return {
+        role: service === project.definitions.server?.service ? 'server' : 'agent',
+        start: composeCommand(host, project, 'up', '--detach', service),
+        create: composeCommand(host, project, 'up', '--no-start', service),
+    };
+}
+function recreateCommands(host, project) {
+    const up = (definition) => definition === null ? undefined : composeCommand(host, project, 'up', '--detach', definition.service);
+    return { server: up(project.definitions.server), agent: up(project.definitions.agent) };
+}
+function activeProfiles({ env }, node) {
+    const variable = variableIn(env, 'COMPOSE_PROFILES');
+    if (variable === undefined)
+        return node.profiles.length > 1 ? null : node.profiles;
+    return isLiteral(variable) ? variable.value.split(/\s*,\s*/).filter(Boolean) : null;
+}
+function missingServices(host, project) {
+    const node = definitionToRun(host, project);
+    const isFenced = project.files.get('role') === '';
+    if (node === null || isFenced || explainMissedNode(host, project) !== null)
+        return undefined;
+    if (project.created.some((each) => each.project !== host.composeProject))
+        return undefined;
+    const active = activeProfiles(project, node);
+    if (active === null || active.some((profile) => profile.includes('$')))
+        return undefined;
+    const isActive = (profile) => active.includes(profile) || active.includes('*');
+    const names = project.otherServices
+        .filter(({ profiles, replicas }) => Number(replicas) > 0 && (profiles.length === 0 || profiles.some(isActive)))
+        .map(({ service }) => service)
+        .filter((service) => !project.created.some((each) => each.service === service));
+    if (names.length === 0)
+        return undefined;
+    const profiles = [...new Set([...active, ...node.profiles])].flatMap((profile) => ['--profile', profile]);
+    return { names, command: composeCommand(host, project, ...profiles, 'up', '--detach', '--no-deps', ...names) };
+}
+function explainMissedNode(host, project) {
+    if (!project.hasDirectory && host.connection.type === 'local')
+        return `the project directory ${host.directory} does not exist on this machine, which ansible_connection: local selects. Run fleet-role on ${host.name}, or connect to it over SSH`;
+    if (project.dockerError !== null)
+        return project.dockerError;
+    const service = definitionToRun(host, project)?.service;
+    if (service === undefined || !hasNoContainer(project) || project.hasOwnVolumes)
+        return null;
+    const create = composeCommand(host, project, 'up', '--no-start', service);
+    return `the Docker context ${project.context} has no container or volume of the project ${host.composeProject}. If the node runs in another context ("docker context ls"), set github_runner_cluster_docker_context to it. If this is the right engine, create the container without starting it: "${create}"`;
 }
 
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./node_modules/shlex/shlex.js
-var shlex = __webpack_require__(95637);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/engine.js
 
 
@@ -38008,889 +38227,6 @@ function readServices(services) {
     });
 }
 
-// EXTERNAL MODULE: ./lib/adapters/hosts/data-directory/paths.js
-var paths = __webpack_require__(96575);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/advice.js
-
-
-
-
-function composeCommand(host, project, ...args) {
-    return commandInProject(host, '', [...fileOptions(host, project), ...args]);
-}
-function commandInProject(host, prefix, args) {
-    const compose = (0,shlex/* join */.fj)([...(0,fleet/* dockerCommand */.Q2)(host), 'compose', '-p', host.composeProject, ...args]);
-    return `${(0,quoting/* enterDirectory */._Y)(host.directory)} && ${prefix}${compose}`;
-}
-function fileOptions(host, { env }) {
-    const needsFiles = host.composeFiles.length > 0 && variableIn(env, 'COMPOSE_FILE') === undefined;
-    return needsFiles ? ['docker-compose.yml', ...host.composeFiles].flatMap((file) => ['-f', file]) : [];
-}
-function definitionToRun(host, { files, definitions }) {
-    const recorded = files.get('role');
-    return definitions[recorded === 'server' || recorded === 'agent' ? recorded : host.role];
-}
-const hasNoContainer = ({ containers }) => containers.server === null && containers.agent === null;
-function restoreCommands(host, project) {
-    const service = definitionToRun(host, project)?.service;
-    if (service === undefined || !hasNoContainer(project) || explainMissedNode(host, project) !== null)
-        return undefined;
-    return {
-        role: service === project.definitions.server?.service ? 'server' : 'agent',
-        start: composeCommand(host, project, 'up', '--detach', service),
-        create: composeCommand(host, project, 'up', '--no-start', service),
-    };
-}
-function recreateCommands(host, project) {
-    const up = (definition) => definition === null ? undefined : composeCommand(host, project, 'up', '--detach', definition.service);
-    return { server: up(project.definitions.server), agent: up(project.definitions.agent) };
-}
-function activeProfiles({ env }, node) {
-    const variable = variableIn(env, 'COMPOSE_PROFILES');
-    if (variable === undefined)
-        return node.profiles.length > 1 ? null : node.profiles;
-    return isLiteral(variable) ? variable.value.split(/\s*,\s*/).filter(Boolean) : null;
-}
-function missingServices(host, project) {
-    const node = definitionToRun(host, project);
-    const isFenced = project.files.get('role') === '';
-    if (node === null || isFenced || explainMissedNode(host, project) !== null)
-        return undefined;
-    if (project.created.some((each) => each.project !== host.composeProject))
-        return undefined;
-    const active = activeProfiles(project, node);
-    if (active === null || active.some((profile) => profile.includes('$')))
-        return undefined;
-    const isActive = (profile) => active.includes(profile) || active.includes('*');
-    const names = project.otherServices
-        .filter(({ profiles, replicas }) => Number(replicas) > 0 && (profiles.length === 0 || profiles.some(isActive)))
-        .map(({ service }) => service)
-        .filter((service) => !project.created.some((each) => each.service === service));
-    if (names.length === 0)
-        return undefined;
-    const profiles = [...new Set([...active, ...node.profiles])].flatMap((profile) => ['--profile', profile]);
-    return { names, command: composeCommand(host, project, ...profiles, 'up', '--detach', '--no-deps', ...names) };
-}
-function explainMissedNode(host, project) {
-    if (!project.hasDirectory && host.connection.type === 'local')
-        return `the project directory ${host.directory} does not exist on this machine, which ansible_connection: local selects. Run fleet-role on ${host.name}, or connect to it over SSH`;
-    if (project.dockerError !== null)
-        return project.dockerError;
-    const service = definitionToRun(host, project)?.service;
-    if (service === undefined || !hasNoContainer(project) || project.hasOwnVolumes)
-        return null;
-    const create = composeCommand(host, project, 'up', '--no-start', service);
-    return `the Docker context ${project.context} has no container or volume of the project ${host.composeProject}. If the node runs in another context ("docker context ls"), set github_runner_cluster_docker_context to it. If this is the right engine, create the container without starting it: "${create}"`;
-}
-
-// EXTERNAL MODULE: ./lib/core/fleet/critical-flags.js
-var critical_flags = __webpack_require__(84173);
-// EXTERNAL MODULE: ./lib/core/state/observed/host.js
-var host = __webpack_require__(81098);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/sha256.js
-
-function sha256(data) {
-    return (0,external_node_crypto_.createHash)('sha256').update(data).digest('hex');
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/certificates.js
-
-
-
-const TRUSTED_CA = 'agent/server-ca.crt';
-const SERVER_CA = 'server/tls/server-ca.crt';
-const RENEWED_CERTIFICATES = {
-    server: [
-        'client-admin',
-        'client-auth-proxy',
-        'client-controller',
-        'client-k3s-cloud-controller',
-        'client-kube-apiserver',
-        'client-scheduler',
-        'client-supervisor',
-        'serving-kube-apiserver',
-        'etcd/client',
-        'etcd/peer-server-client',
-    ].map((name) => `server/tls/${name}.crt`),
-    agent: ['client-kubelet', 'serving-kubelet', 'client-kube-proxy', 'client-k3s-controller'].map((name) => `agent/${name}.crt`),
-};
-const RENEWAL_SECONDS = 30;
-function firstExpiryIn(facts, { role, dataDir, ageSeconds }) {
-    if (Math.abs(ageSeconds) < RENEWAL_SECONDS)
-        return undefined;
-    return RENEWED_CERTIFICATES[role]
-        .flatMap((path) => readFile(facts, path, ({ validTo }) => ({ path: `${dataDir}/${path}`, expiresAt: Date.parse(validTo) })))
-        .filter(({ expiresAt }) => Number.isFinite(expiresAt))
-        .sort((one, other) => one.expiresAt - other.expiresAt)[0];
-}
-function bundlesIn(facts) {
-    return { trustedBundle: bundleIn(facts, TRUSTED_CA), serverBundle: bundleIn(facts, SERVER_CA) };
-}
-function bundleIn(facts, path) {
-    const authorities = readFile(facts, path, ({ publicKey, validFrom }) => ({
-        key: sha256(publicKey.export({ type: 'spki', format: 'der' })),
-        issuedAt: Date.parse(validFrom),
-    }));
-    const [signer] = authorities;
-    return signer && { keys: authorities.map(({ key }) => key), issuedAt: signer.issuedAt };
-}
-function readFile(facts, path, read) {
-    const encoded = (0,remote_output/* valuesIn */.aC)(facts.split('\n'), `certificate ${path}`);
-    try {
-        return encoded.map((each) => read(new external_node_crypto_.X509Certificate(Buffer.from(each, 'base64'))));
-    }
-    catch {
-        return [];
-    }
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/node-facts.js
-
-
-
-function nodeFactsFunction() {
-    const constants = { LEAF_CERTIFICATES: Object.values(RENEWED_CERTIFICATES).flat().join(' '), TRUSTED_CA: TRUSTED_CA, SERVER_CA: SERVER_CA };
-    const assignments = Object.entries(constants).map(([name, value]) => `${name}=${(0,quoting/* quote */.hD)(value)}\n`);
-    return `node_facts() {\n${assignments.join('')}${(0,assets/* asset */.LY)('adapters/hosts/probes/node-facts.sh')}}\n`;
-}
-function parseNodeFacts(output) {
-    const field = (key) => new RegExp(`^${key} (\\S+)`, 'm').exec(output)?.[1];
-    return {
-        trustedCa: field('trusted-ca'),
-        serverCa: field('server-ca'),
-        apiPort: Number(field('api-port')) || undefined,
-        time: Number(field('time')) * 1000 || undefined,
-        uptimeSeconds: Number(field('uptime')),
-    };
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/probe.js
-
-
-
-
-
-
-
-
-
-
-
-const SETTING_FILTERS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/setting-filters.sh', {
-    SPLIT_FLAGS: host/* SPLIT_FLAGS */.td.join('|'),
-    CRITICAL_FLAGS: critical_flags/* CRITICAL_FLAG_NAMES */.i.join('|'),
-    ROLE_KEYS: taints/* ROLE_KEYS */.Yu,
-});
-const DATASTORE_PROBE = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/probe-datastore.sh', {
-    DATA: CONTAINER_DATA_DIR,
-    MARKERS: Object.values(paths/* DATASTORE_PATHS */.DZ).join(' '),
-});
-const CONTAINER_PROBE = SETTING_FILTERS +
-    (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/probe-container.sh', { DATA: CONTAINER_DATA_DIR, ROLE_MOUNT: ROLE_MOUNT }) +
-    DATASTORE_PROBE;
-function probeScript(probes) {
-    const functions = SETTING_FILTERS + (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/probe.sh', { ROLE_MOUNT: ROLE_MOUNT });
-    return `${functions}${probes.flatMap(buildProbeCommands).join('\n')}\n`;
-}
-function buildProbeCommands({ container, readsDefinition, readsDatastore }) {
-    const { id, role, entrypoint, state } = container;
-    const commands = [];
-    if (state === 'running') {
-        const probe = (0,quoting/* quote */.hD)(nodeFactsFunction() + CONTAINER_PROBE);
-        commands.push(`docker exec ${id} /bin/sh -c ${probe} 2>&1 | sed 's/^/${role} /'`);
-    }
-    else {
-        const markers = readsDatastore ? Object.values(paths/* DATASTORE_PATHS */.DZ) : [];
-        commands.push(...markers.map((marker) => `copied ${role} ${marker} ${id}:${CONTAINER_DATA_DIR}/server/${marker}`));
-        commands.push(`password ${role} ${id}:${paths/* NODE_PASSWORD */.Bz}`);
-    }
-    if (readsDefinition)
-        commands.push(`flags ${role} ${id}`);
-    commands.push(`guards ${role} ${(0,quoting/* quote */.hD)(`${id}:${entrypoint}`)}`);
-    return commands;
-}
-function volumeProbeScript(source, image, service) {
-    const select = image === null ? loadServiceScript(service) : `image=${(0,quoting/* quote */.hD)(image)}\n`;
-    const run = `docker run --rm --pull never --network none --user 0 --volume ${(0,quoting/* quote */.hD)(`${source}:${CONTAINER_DATA_DIR}:ro`)} --entrypoint /bin/sh "$image" -c ${(0,quoting/* quote */.hD)(DATASTORE_PROBE)}`;
-    const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${(0,quoting/* quote */.hD)(source)} >/dev/null`;
-    return `{\n${select}${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
-}
-function parseProbe(role, text) {
-    const prefix = new RegExp(`^${role} (?:definition )?`);
-    const lines = text.split('\n').flatMap((line) => (prefix.test(line) ? line.replace(prefix, '') : []));
-    const processes = lines.filter((line) => line.startsWith('runs '));
-    const valuesOf = (key) => (0,remote_output/* valuesIn */.aC)(lines, key).map((value) => value.trim());
-    const facts = lines.join('\n');
-    const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
-    const ageSeconds = uptimeSeconds - Number(valuesOf('started')[0]) / 100;
-    const k3s = processes.some((line) => line.includes('k3s'));
-    const isComplete = lines.includes('end');
-    return {
-        trustedCa,
-        serverCa,
-        time,
-        ...bundlesIn(facts),
-        firstExpiry: k3s && role !== 'volume' ? firstExpiryIn(facts, { role, dataDir: CONTAINER_DATA_DIR, ageSeconds }) : undefined,
-        apiPort: apiPort ?? valuesOf('port').map(Number).at(-1),
-        ageSeconds,
-        isComplete,
-        taints: isComplete && lines.includes('inspected') ? valuesOf('taint') : undefined,
-        nodePassword: valuesOf('password')[0],
-        regradeLevel: valuesOf('level')[0],
-        allowsServer: valuesOf('allows')[0] === 'server',
-        enforcesRole: lines.includes('obeys'),
-        isOwnEntrypoint: lines.includes('own'),
-        entrypointWords: valuesOf('critical').flatMap((each) => each.split(/ +/)),
-        hasConfigFile: lines.includes('configured'),
-        splitFlag: host/* SPLIT_FLAGS */.td.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),
-        k3s,
-        isStarting: processes.some((line) => line.includes('tailscale')),
-        has: (path) => hasDatastorePath(lines, path),
-    };
-}
-function hasDatastorePath(lines, path) {
-    const [copyOutput] = (0,remote_output/* valuesIn */.aC)(lines, `copy ${path}`);
-    if (copyOutput === undefined) {
-        if (lines.includes('end'))
-            return (0,known/* known */.eO)(lines.includes(`there ${path}`));
-        return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(lines[0] ?? 'the container probe printed nothing'));
-    }
-    if (copyOutput.startsWith(path.split('/').at(-1) ?? ''))
-        return (0,known/* known */.eO)(true);
-    return /could not find|no such/i.test(copyOutput) ? (0,known/* known */.eO)(false) : (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(copyOutput));
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/datastore.js
-
-
-
-
-
-function locateDatastore({ containers, definitions, volumes }) {
-    if (containers.server !== null)
-        return { kind: 'server' };
-    const volume = (role) => definitions[role]?.volumes.find(({ target }) => target === CONTAINER_DATA_DIR)?.source;
-    const declared = volume('server');
-    if (declared === volume('agent') && containers.agent !== null)
-        return { kind: 'agent' };
-    if (declared === undefined)
-        return { kind: 'none' };
-    const isPathOrVariable = /[/$]/.test(declared);
-    const source = isPathOrVariable ? declared : volumes.get(declared);
-    if (source === undefined)
-        return { kind: 'none' };
-    if (source.includes('$'))
-        return { kind: 'unreadable', source };
-    return { kind: 'volume', source, image: containers.agent?.image ?? null };
-}
-const unknownDatastore = (why) => ({ datastore: (0,known/* unknown */.L5)(why), tombstone: (0,known/* unknown */.L5)(why) });
-function observeDatastore(host, project, probeOutput) {
-    const location = locateDatastore(project);
-    if (location.kind === 'none')
-        return { datastore: (0,known/* known */.eO)('none'), tombstone: (0,known/* known */.eO)(false) };
-    const unreadable = (source) => {
-        const create = composeCommand(host, project, 'up', '--no-start', project.definitions.server?.service ?? 'k3s');
-        return unknownDatastore(`the volume ${source} cannot be inspected without a container. Run "${create}" there`);
-    };
-    if (location.kind === 'unreadable')
-        return unreadable(location.source);
-    const { has, isComplete } = parseProbe(location.kind, probeOutput);
-    if (location.kind === 'volume' && !isComplete)
-        return unreadable(location.source);
-    const [etcd, sqlite] = [has(paths/* DATASTORE_PATHS */.DZ.etcd), has(paths/* DATASTORE_PATHS */.DZ.sqlite)];
-    const datastore = () => {
-        if (etcd.kind === 'unknown')
-            return etcd;
-        if (sqlite.kind === 'unknown')
-            return sqlite;
-        if (etcd.value)
-            return (0,known/* known */.eO)('etcd');
-        return (0,known/* known */.eO)(sqlite.value ? 'sqlite' : 'none');
-    };
-    return {
-        datastore: datastore(),
-        hasUnmigratedSqlite: (0,paths/* hasUnmigratedSqlite */.db)((path) => (0,known/* valueOr */.dd)(has(path), false)),
-        tombstone: has(paths/* DATASTORE_PATHS */.DZ.tombstone),
-    };
-}
-
-// EXTERNAL MODULE: ./lib/adapters/os/wait.js
-var wait = __webpack_require__(95070);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/crash-loop.js
-
-const JUST_STARTED_SECONDS = 10;
-const STABLE_SECONDS = 60;
-const START_SECONDS = 20;
-const STEADY_SECONDS = 4;
-const countExits = ({ restarts, awaitsRestart }) => restarts + Number(awaitsRestart);
-function assessStability(history) {
-    const { state, awaitsRestart, ageSeconds } = history;
-    if (state !== 'running' && state !== 'starting')
-        return { isCrashLooping: false };
-    const exits = countExits(history);
-    const hasExitedWithin = (seconds) => awaitsRestart || (exits > 0 && Math.abs(ageSeconds) < seconds);
-    const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
-    if (exits > 1 && hasExitedWithin(loopSeconds))
-        return { isCrashLooping: true };
-    if (hasExitedWithin(STABLE_SECONDS))
-        return { isCrashLooping: false, isOnProbation: true };
-    return { isCrashLooping: false };
-}
-async function survivesStart(read) {
-    const sleep = (0,wait/* realSleep */.uk)();
-    let [exits, steady, seconds] = [0, 0, 0];
-    const isCrashLooping = async () => {
-        const history = await read();
-        steady = history.state === 'running' && countExits(history) === exits ? steady + 1 : 0;
-        exits = countExits(history);
-        seconds += 1;
-        return assessStability({ ...history, ageSeconds: 0 }).isCrashLooping === true;
-    };
-    const hasStarted = () => steady >= STEADY_SECONDS * (1 + exits) || seconds >= START_SECONDS * (1 + exits);
-    await sleep(1000);
-    return !(await (0,wait/* waitFor */.fm)(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
-}
-
-// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
-var collection_settings = __webpack_require__(1610);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/server-settings.js
-
-
-function compareSettings(host, { env, files, containers: { server } }) {
-    if (server === null || host.role !== 'server')
-        return [];
-    const settings = [];
-    const sans = variableIn(env, 'K3S_TLS_SAN_LIST');
-    const isTemplated = variableIn(env, 'COMPOSE_PROFILES') === undefined;
-    const followsInventory = isTemplated && sans !== undefined && isDerivedList(host, sans.value.split(' '), files.get('servers'));
-    if (followsInventory && server.tlsSans !== null)
-        settings.push({ variable: sans, inContainer: server.tlsSans, desired: host.tlsSans.join(' ') });
-    const url = joinUrlIn(env, 'server');
-    const written = files.get('join-url');
-    if (url !== undefined && written !== undefined)
-        settings.push({ variable: url, inContainer: server.joinUrl, desired: (0,collection_settings/* serverUrlInEnv */.zY)(host, written) });
-    return settings.filter(({ variable }) => isLiteral(variable));
-}
-function isDerivedList(host, names, recorded = '') {
-    const declared = declaredNames(host);
-    const servers = [...declared, ...recorded.split(' ')];
-    const isExtended = declared.every((name) => names.includes(name)) && names.some((name) => !servers.includes(name));
-    return names.includes(host.address) && !isExtended;
-}
-function declaredNames({ serverAddresses, tlsSans }) {
-    return [...new Set([...serverAddresses, ...tlsSans])];
-}
-function staleServerSettings(host, project) {
-    return compareSettings(host, project).flatMap(({ variable, inContainer, desired }) => inContainer === desired ? [] : variable.name);
-}
-function editsForServerSettings(host, project) {
-    return compareSettings(host, project).flatMap(({ variable: { line, name, value }, desired }) => value === desired ? [] : { line, text: `${name}=${desired}` });
-}
-function missingPeerAddress(host, { env }) {
-    const { role, etcdLan } = host;
-    if (role !== 'server' || !etcdLan)
-        return null;
-    const address = findPeerAddress(env, host);
-    if (address && address === (etcdLan.address ?? address))
-        return null;
-    return "github_runner_cluster_etcd_peers_over_lan is on, but .env does not have this host's K3S_ETCD_PEER_ADDRESS. Declare the host as an eligible agent with its github_runner_cluster_etcd_lan_address. Run the playbook for that host only. Then promote the host in a separate commit.";
-}
-
-// EXTERNAL MODULE: ./lib/core/state/volumes.js
-var volumes = __webpack_require__(13890);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/mounts.js
-
-
-
-function mountChange(project, role) {
-    const old = otherRole(role);
-    return {
-        from: project.containers[old] === null ? declaredMounts(project, old) : containerMounts(project, old),
-        to: declaredMounts(project, role),
-    };
-}
-function unchangedMounts(project, role) {
-    const { from } = mountChange(project, otherRole(role));
-    return { from, to: from };
-}
-const findDeclaration = ({ definitions }, role, target) => definitions[role]?.volumes.find((each) => each.target !== undefined && external_node_path_.posix.resolve('/', each.target) === target);
-function containerMounts(project, role) {
-    return (project.containers[role]?.mounts ?? []).map(({ Type, Name, Source, Destination }) => ({
-        target: Destination,
-        source: Name ?? Source.replace(/^\/host_mnt(?=\/)/, ''),
-        subpath: findDeclaration(project, role, Destination)?.volume?.subpath ?? '',
-        state: Type === 'tmpfs' ? 'temporary' : 'known',
-    }));
-}
-function declaredMounts(project, role) {
-    const volumes = project.definitions[role]?.volumes ?? [];
-    const declared = volumes.flatMap((declaration) => resolveMount(project, role, declaration) ?? []);
-    const anonymous = containerMounts(project, role).filter(({ source, target }) => /^[0-9a-f]{64}$/.test(source) && !declared.some((each) => each.target === target));
-    return [...declared, ...anonymous];
-}
-function resolveMount(project, role, declaration) {
-    if (declaration.target === undefined)
-        return null;
-    const { type, source, volume } = declaration;
-    const target = external_node_path_.posix.resolve('/', declaration.target);
-    const mount = { target, source: source ?? role, subpath: volume?.subpath ?? '' };
-    const inContainer = (of) => containerMounts(project, of).find((other) => other.target === target);
-    if (type === 'tmpfs')
-        return { ...mount, state: 'temporary' };
-    if (source === undefined)
-        return inContainer(role) ?? { ...mount, state: 'missing' };
-    const isPathOrVariable = /[/$]/.test(source);
-    const name = isPathOrVariable ? source : project.volumes.get(source);
-    if (name !== undefined && !name.includes('$'))
-        return { ...mount, source: name, state: 'known' };
-    const isSameInBoth = findDeclaration(project, otherRole(role), target)?.source === source;
-    const resolved = (isSameInBoth ? inContainer(otherRole(role)) : undefined) ?? inContainer(role);
-    if (resolved !== undefined)
-        return { ...resolved, subpath: mount.subpath };
-    return { ...mount, state: name === undefined ? 'missing' : 'variable' };
-}
-function locatePath(mounts, path) {
-    const [mount] = mounts
-        .filter(({ target }) => (0,volumes/* isWithin */.UO)(path, target))
-        .toSorted((a, b) => b.target.length - a.target.length);
-    if (mount === undefined || mount.state === 'temporary')
-        return null;
-    return { ...mount, path: external_node_path_.posix.join(mount.subpath, external_node_path_.posix.relative(mount.target, path)) };
-}
-function isShared(change, path) {
-    const [from, to] = [locatePath(change.from, path), locatePath(change.to, path)];
-    return (from !== null && to !== null && external_node_path_.posix.join(from.source, from.path, '/') === external_node_path_.posix.join(to.source, to.path, '/'));
-}
-function storagePlaces(change) {
-    const [from, to] = [change.from, change.to].map((mounts) => mounts.some(({ target }) => target === volumes/* STORAGE */.O3) ? null : locatePath(mounts, external_node_path_.posix.dirname(volumes/* STORAGE */.O3)));
-    return from && to && !isShared(change, volumes/* STORAGE */.O3) ? { from, to } : null;
-}
-function survives(change, path) {
-    const targets = [...change.from, ...change.to].map(({ target }) => target);
-    const isCopied = (each) => (0,volumes/* isWithin */.UO)(each, volumes/* STORAGE */.O3) &&
-        storagePlaces(change) !== null &&
-        !targets.some((target) => (0,volumes/* isWithin */.UO)(target, volumes/* STORAGE */.O3) && (0,volumes/* isWithin */.UO)(each, target));
-    const root = external_node_path_.posix.resolve('/', path);
-    const parts = [root, ...targets.filter((target) => (0,volumes/* isWithin */.UO)(target, root))];
-    return parts.every((each) => isShared(change, each) || isCopied(each));
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/owning-role.js
-
-
-
-
-function observeStorage(project, services) {
-    const { files, containers } = project;
-    const [recorded, phase] = files.get('role') === '' ? (files.get(HOLDER_FILE)?.split(' ') ?? []) : [];
-    const only = (test) => fleet/* ROLES */.gg.find((role) => test(role) && !test(otherRole(role)));
-    const mayHaveData = (role) => containers[role] !== null || storagePlaces(mountChange(project, role))?.to.state !== 'missing';
-    const holder = only((role) => role === recorded) ??
-        only((role) => services[role].state === 'running') ??
-        only((role) => role === files.get('role')) ??
-        only(mayHaveData) ??
-        null;
-    return {
-        holder,
-        isSeparate: storagePlaces(mountChange(project, otherRole(holder ?? 'server'))) !== null,
-        phase: holder === recorded && (phase === 'copying' || phase === 'copied') ? phase : null,
-    };
-}
-function writeHolderScript(holder, phase) {
-    const write = writeRoleFilesScript({ [HOLDER_FILE]: phase === null ? holder : `${holder} ${phase}` });
-    return `${write}sync fleet-role.d fleet-role.d/${HOLDER_FILE} || exit 1\n`;
-}
-function recordHolderScript({ storage, roleFile, engine }) {
-    if (engine !== undefined && roleFile === 'server')
-        return writeHolderScript(roleFile, null);
-    if (storage?.isSeparate && storage.holder !== null)
-        return writeHolderScript(storage.holder, storage.phase);
-    return roleFile === 'nobody' ? '' : writeRoleFilesScript({ [HOLDER_FILE]: null });
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/observation.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function buildObservation(host, project, probeOutput, replacesEntrypoint) {
-    const { containers, files } = project;
-    const probe = { server: parseProbe('server', probeOutput), agent: parseProbe('agent', probeOutput) };
-    const services = { server: observeService(project, probe, 'server'), agent: observeService(project, probe, 'agent') };
-    const all = listContainers(project);
-    const current = currentContainer(project);
-    const currentProbe = current && probe[current.role];
-    const whyUnknown = explainUnknownServices(host, project, probe);
-    const { datastore, hasUnmigratedSqlite = false, tombstone, } = whyUnknown === null ? observeDatastore(host, project, probeOutput) : unknownDatastore(whyUnknown);
-    const hasNoDatastore = (0,known/* valueOr */.dd)(datastore, null) === 'none';
-    return {
-        kind: 'reached',
-        services: whyUnknown === null ? (0,known/* known */.eO)(services) : (0,known/* unknown */.L5)(whyUnknown),
-        engine: whyUnknown === project.dockerError ? project.engine : undefined,
-        missingServices: missingServices(host, project),
-        roleFile: parseRoleFile(files.get('role')),
-        ...observeGuards(project),
-        hasForeignGuards: all.length > 0 && all.every(({ role }) => probe[role].enforcesRole && !probe[role].isOwnEntrypoint),
-        serverLeftovers: serverLeftovers(host, project),
-        trustedCa: currentProbe?.trustedCa,
-        serverCa: probe.server.serverCa,
-        trustedBundle: currentProbe?.trustedBundle,
-        serverBundle: probe.server.serverBundle,
-        firstExpiry: currentProbe?.firstExpiry,
-        time: probe.server.time ?? probe.agent.time,
-        apiPort: probe.server.apiPort,
-        containerAllowsServer: services.server.guarded && probe.server.allowsServer,
-        takenDown: restoreCommands(host, project),
-        recreateCommands: recreateCommands(host, project),
-        staleSettings: services.server.state === 'running' ? staleServerSettings(host, project) : [],
-        needsJoinUrlFile: needsJoinUrlFile(host, project),
-        appliedRole: files.get('applied-role'),
-        managedFiles: classifyManagedFiles(host, project),
-        keepsRoleFile: keepsRoleFile(host),
-        hostsHeadscale: containers.server?.hostsHeadscale === true,
-        ...observeJoinUrl(project, current, probe),
-        clusterId: files.get('cluster') || null,
-        wasOnSqlite: files.has('sqlite'),
-        recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
-        nodeName: current?.nodeName ?? null,
-        datastore,
-        hasUnmigratedSqlite,
-        tombstone,
-        token: all.length === 0 ? (0,known/* unknown */.L5)('the host has no k3s container to inspect') : (0,known/* known */.eO)(all.some((each) => each.token)),
-        nodePasswords: listNodePasswords(all, probe),
-        storage: whyUnknown === null && all.length > 0 ? observeStorage(project, services) : undefined,
-        dataDir: CONTAINER_DATA_DIR,
-        obstacle: explainUnchangeable(host, project, probe, replacesEntrypoint) ??
-            (hasNoDatastore ? missingPeerAddress(host, project) : null),
-    };
-}
-function observeService(project, probe, role) {
-    const container = project.containers[role];
-    const definition = project.definitions[role];
-    const state = classifyService(container, definition, probe[role]);
-    const restarts = container?.restarts ?? 0;
-    const awaitsRestart = container?.state === 'restarting';
-    const regradeLevel = role === 'server' && probe.server.k3s ? (0,host/* parseRegradeLevel */.YE)(probe.server.regradeLevel) : undefined;
-    return {
-        state,
-        ...assessStability({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
-        name: container?.name ?? '',
-        guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
-        restarts,
-        instance: container === null ? '' : instanceOf(container),
-        taints: probe[role].taints,
-        splitFlag: probe[role].splitFlag ?? (regradeLevel === 'etcd-only' ? 'disable-apiserver' : undefined),
-        regradeLevel,
-        ...(role === 'server' ? observeCriticalFlags(project, probe) : {}),
-    };
-}
-function observeCriticalFlags(project, probe) {
-    const definition = project.definitions.server;
-    if (definition === null || definition.hasConfigFile || probe.server.hasConfigFile)
-        return {};
-    const { words } = definition;
-    if (words.some((word) => word.startsWith('$')))
-        return {};
-    const isFromImage = definition.entrypoint === '';
-    const container = listContainers(project).find(({ entrypoint }) => isFromImage || entrypoint === definition.entrypoint);
-    const script = container && probe[container.role];
-    if (definition.entrypoint === INSTALLED_ENTRYPOINT || script?.isOwnEntrypoint)
-        return { criticalFlags: (0,critical_flags/* parseCriticalFlags */.g5)(words) };
-    if (!script?.enforcesRole)
-        return {};
-    return { criticalFlags: (0,critical_flags/* parseCriticalFlags */.g5)([...script.entrypointWords, ...words]), hasEstimatedFlags: true };
-}
-function classifyService(container, definition, probe) {
-    if (container === null)
-        return definition === null ? 'absent' : 'stopped';
-    if (container.state === 'paused' || probe.k3s)
-        return 'running';
-    if (container.state === 'restarting' || probe.isStarting || isUnprobed(container, probe))
-        return 'starting';
-    return container.state === 'running' ? 'held' : 'stopped';
-}
-function isUnprobed(container, probe) {
-    return container.state === 'running' && !probe.isComplete;
-}
-function enforcesRole({ containers, definitions }, probe, role) {
-    if (containers[role] !== null)
-        return probe[role].enforcesRole;
-    const other = otherRole(role);
-    return probe[other].enforcesRole && definitions[role]?.entrypoint === containers[other]?.entrypoint;
-}
-function explainUnknownServices(host, project, probe) {
-    const silent = listContainers(project).find((each) => each.restarts === 0 && isUnprobed(each, probe[each.role]));
-    const execFailure = silent ? `"docker exec" does not work in the container ${silent.name}` : null;
-    return explainMissedNode(host, project) ?? execFailure;
-}
-function parseRoleFile(text) {
-    if (text === undefined)
-        return null;
-    return text === 'server' || text === 'agent' ? text : 'nobody';
-}
-function observeGuards(project) {
-    const guardDifferences = [];
-    for (const definition of Object.values(project.definitions)) {
-        if (definition !== null && !isMounted(null, definition))
-            guardDifferences.push(`the service ${definition.service} does not mount fleet-role.d`);
-    }
-    if (project.engine !== undefined && !project.mentionsRoleDirectory)
-        guardDifferences.push('no Compose file mounts fleet-role.d');
-    for (const name of project.format1.modifiedScripts)
-        guardDifferences.push(`fleet-role.d/${name} was modified`);
-    const isIntact = guardDifferences.length === 0;
-    const isCurrent = upgradeScript(project) === '';
-    return { hasGuards: isIntact && isCurrent, hasEarlierGuards: isIntact && !isCurrent, guardDifferences };
-}
-function serverLeftovers(host, { env, files }) {
-    if (files.get('role') !== 'agent' || host.eligible === true)
-        return [];
-    const settings = [];
-    const profiles = variableIn(env, 'COMPOSE_PROFILES')?.value.split(/\s*,\s*/) ?? [];
-    if (profiles.includes('server') && !profiles.includes('agent'))
-        settings.push('COMPOSE_PROFILES=server in .env');
-    if (host.role === 'agent' && editsForPeerAddress(env, 'agent', host).length > 0)
-        settings.push('K3S_ETCD_PEER_ADDRESS in .env');
-    return settings;
-}
-function observeJoinUrl({ files, env }, container, probe) {
-    if (container === undefined)
-        return { joinUrl: files.get('join-url') ?? '' };
-    const { role } = container;
-    const { isOwnEntrypoint } = probe[role];
-    const fromFile = role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
-    const variable = joinUrlIn(env, role);
-    const fromEnv = variable !== undefined && isLiteral(variable) ? variable.value : undefined;
-    const followsEnv = fromEnv !== undefined && (role === 'server' || !isOwnEntrypoint);
-    const atCreation = followsEnv ? { containerJoinUrl: container.joinUrl } : {};
-    if (fromFile)
-        return { joinUrl: fromFile, ...atCreation };
-    const joinUrl = (0,redact_secrets/* maskTrailingText */.eF)(fromEnv ?? container.joinUrl);
-    const hasStaleJoinUrl = role === 'agent' && isUp(container) && joinUrl !== container.joinUrl;
-    return { joinUrl, ...atCreation, hasStaleJoinUrl };
-}
-function listNodePasswords(containers, probe) {
-    const passwords = containers.flatMap(({ role }) => probe[role].nodePassword ?? []);
-    const areAllRead = containers.length > 0 && passwords.length === containers.length;
-    return areAllRead ? passwords.filter(Boolean) : undefined;
-}
-function explainUnchangeable(host, project, probe, replacesEntrypoint) {
-    const { definitions, composeError } = project;
-    if (composeError !== null)
-        return `The Compose project cannot be used: ${composeError}.`;
-    if (explainMissedNode(host, project) !== null)
-        return null;
-    const all = listContainers(project);
-    const unguarded = all.find((each) => !probe[each.role].enforcesRole);
-    if (!replacesEntrypoint && unguarded !== undefined) {
-        const fix = project.belongsToCollection
-            ? 'Update the collection exadev.github_runner to 2.34 or newer and run its playbook.'
-            : "If the collection exadev.github_runner installed it, update that to 2.34 or newer. Otherwise use the entrypoint of fleet-role's examples/node, and pass it the same k3s flags.";
-        return `The entrypoint ${unguarded.entrypoint} of ${unguarded.name} ignores the role file. ${fix}`;
-    }
-    const service = (definitions.server ?? definitions.agent)?.service;
-    if (service === undefined)
-        return 'The Compose files define no service that runs k3s server or k3s agent.';
-    if (all.length > 0)
-        return null;
-    const command = composeCommand(host, project, 'up', '--no-start', service);
-    return `The host has no k3s container. Run "${command}" there.`;
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/observe.js
-
-
-
-
-
-
-const ATTEMPTS = 3;
-async function observe(own, managesEntrypoint = false, attempts = ATTEMPTS) {
-    const { connection, host, inspections } = own;
-    const project = await readProject(own);
-    if ('kind' in project)
-        return project;
-    inspections?.recordProject(project);
-    const replacesEntrypoint = managesEntrypoint && mayReplaceEntrypoint(project);
-    if (project.dockerError !== null)
-        return buildObservation(host, project, '', replacesEntrypoint);
-    const containers = listContainers(project);
-    const remembered = containers.map((each) => inspections?.memory.definitionOf(each) ?? '');
-    const script = buildProbeScript(host, project, remembered);
-    const result = await confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
-    if (result.kind !== 'done')
-        return asUnreachable(host, result);
-    const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));
-    if (hasExited && attempts > 1)
-        return observe(own, managesEntrypoint, attempts - 1);
-    for (const each of containers)
-        inspections?.memory.rememberDefinition(each, result.stdout);
-    const observed = buildObservation(host, project, [result.stdout, ...remembered].join('\n'), replacesEntrypoint);
-    return managesEntrypoint ? withEntrypointDifference(observed, project) : observed;
-}
-function buildProbeScript(host, project, remembered) {
-    const location = locateDatastore(project);
-    const probes = listContainers(project).map((container, index) => ({
-        container,
-        readsDefinition: remembered[index] === '',
-        readsDatastore: container.role === location.kind,
-    }));
-    const volumeProbe = location.kind === 'volume'
-        ? volumeProbeScript(location.source, location.image, project.definitions.server?.service ?? '')
-        : '';
-    return `${projectPreamble(host, ':')}${probeScript(probes)}${volumeProbe}`;
-}
-function withEntrypointDifference(observed, project) {
-    const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
-    const differs = Object.values(project.definitions).some((each) => each !== null && (each.entrypoint === INSTALLED_ENTRYPOINT) !== isWanted);
-    if (!differs)
-        return observed;
-    const difference = `a service ${isWanted ? 'does not start' : 'would restart'} through ${INSTALLED_ENTRYPOINT}`;
-    const guardDifferences = [...(observed.guardDifferences ?? []), difference];
-    return { ...observed, hasGuards: false, hasEarlierGuards: false, guardDifferences };
-}
-
-// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
-var step_properties = __webpack_require__(55538);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/remote/restart.js
-
-
-const MARGIN_SECONDS = 5;
-const MINIMUM_SECONDS = 90;
-async function runRestart(connection, script, step) {
-    const remaining = step.deadline === undefined ? (0,step_properties/* restartSeconds */.Xd)(step) : (step.deadline - Date.now()) / 1000;
-    if (remaining < MINIMUM_SECONDS)
-        throw new HostError('The host answered too slowly for k3s to be restarted in time. Check its load, then retry.');
-    return connection.run(script, '', Math.floor(remaining) - MARGIN_SECONDS, { outlivesConnection: true });
-}
-
-// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
-var k3s_version = __webpack_require__(3126);
-// EXTERNAL MODULE: ./lib/core/state/observed/preflight-evidence.js
-var preflight_evidence = __webpack_require__(81695);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/token-digest.js
-
-
-
-const TOKEN_DIGEST = (0,assets/* asset */.LY)('adapters/hosts/probes/token-digest.sh');
-function parseTokenDigest(output, label, otherwise) {
-    const [, password, kind, authority] = new RegExp(`^${label} ([0-9a-f]{64}) (\\w+) (.*)$`, 'm').exec(output) ?? [];
-    if (password === undefined)
-        return (0,known/* unknown */.L5)(otherwise);
-    return (0,known/* known */.eO)({ password, isBootstrap: kind === 'bootstrap', authority: authority || null });
-}
-function digestOfToken(token) {
-    const { password, authority } = parseToken(token);
-    if (password === '')
-        return (0,known/* unknown */.L5)('it is empty');
-    return (0,known/* known */.eO)({ password: sha256(password), isBootstrap: /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(password), authority });
-}
-function parseToken(token) {
-    const line = token.trim().replace(/[\r\n]/g, '');
-    const [prefix = '', authority] = /^K10(.*?)::(?:[^:]*:)?/.exec(line) ?? [];
-    return { password: line.slice(prefix.length), authority: authority || null };
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/preflight.js
-
-
-
-
-
-
-
-
-const PREFLIGHT_SECONDS = 90;
-const CONTAINER_DOWN = /is restarting|is not running/;
-const REQUEST_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/requests.sh');
-const INSPECT_INSTALLATION = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/preflight.sh');
-const ETCD_FUNCTIONS = REQUEST_FUNCTIONS + (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/etcd.sh');
-function preflight_buildProbeScript({ endpoints, etcd }) {
-    const targets = endpoints.map(({ host, port }, index) => `${index} ${(0,quoting/* quote */.hD)(host)} ${port}`);
-    const lines = [
-        'echo "started $(date +%s)"',
-        etcd ? ETCD_FUNCTIONS : REQUEST_FUNCTIONS,
-        targets.length > 0 ? 'errors_before=$(icmp_errors)' : '',
-        `ports=$(${targets.map((target) => `port ${target} & `).join('')}wait)`,
-        `printf '%s\\n' "$ports"`,
-    ];
-    if (targets.length > 0) {
-        lines.push('[ "$errors_before" != "$(icmp_errors)" ] || ports=', ...targets.map((target) => `recheck ${target}`));
-    }
-    lines.push(TOKEN_DIGEST, INSPECT_INSTALLATION, etcd ? 'etcd_health' : '', 'echo "finished $(date +%s)"');
-    return lines.join('\n');
-}
-async function probeHost(target, request) {
-    const program = request.skipsVersion ? '' : target.program;
-    const command = [...target.execPrefix, 'sh', '-c', preflight_buildProbeScript(request), 'sh', target.dataDir, program];
-    const sent = request.clock();
-    const result = await target.connection.run(command.map(quoting/* quote */.hD).join(' '), '', PREFLIGHT_SECONDS);
-    const received = request.clock();
-    if (result.kind === 'exited' && CONTAINER_DOWN.test(result.stderr))
-        return (0,known/* notRunning */.pQ)(describeFailure(result));
-    if (result.kind !== 'done')
-        return (0,known/* unknown */.L5)(describeFailure(result));
-    const fields = new Map([...result.stdout.matchAll(/^(\S+) (.*)$/gm)].map(([, key, value]) => [key, value]));
-    const field = (key) => fields.get(key) ?? '';
-    const ports = request.endpoints.map((endpoint, index) => [
-        (0,preflight_evidence/* formatEndpoint */.T)(endpoint),
-        fields.has(`rejected-${index}`) ? (0,known/* known */.eO)('rejected') : portState(field(`port-${index}`)),
-    ]);
-    const free = / (-?\d+) +\d+% /.exec(field('disk'))?.[1];
-    const min = Number.parseInt(field('finished'), 10) * 1000 - received;
-    const max = (Number.parseInt(field('started'), 10) + 1) * 1000 - sent;
-    const etcd = etcdHealth(field);
-    const isEtcdClosed = (0,known/* valueOr */.dd)(portState(field('etcd-healthy')), null) === 'refused';
-    return (0,known/* known */.eO)({
-        ports: new Map(ports),
-        disk: free === undefined ? unexpected(field('disk')) : (0,known/* known */.eO)({ path: field('path'), freeBytes: Number(free) * 1024 }),
-        datastoreBytes: (Number.parseInt(field('datastore'), 10) || 0) * 1024,
-        version: installedVersion(field('version')),
-        usesCgroupV1: field('cgroup') === 'v1',
-        tokens: {
-            server: parseTokenDigest(result.stdout, 'token', 'server/token cannot be read'),
-            agent: parseTokenDigest(result.stdout, 'agent-token', 'server/agent-token cannot be read'),
-        },
-        clockOffset: Number.isNaN(min + max) ? unexpected(field('started')) : (0,known/* known */.eO)({ min, max }),
-        etcd: etcd.kind === 'unknown' && isEtcdClosed ? (0,known/* notRunning */.pQ)(etcd.why) : etcd,
-    });
-}
-function installedVersion(line) {
-    const version = /^\S+ version (\S+)/.exec(line)?.[1];
-    return version === undefined || (0,k3s_version/* parseK3sVersion */.$t)(version) === null ? unexpected(line) : (0,known/* known */.eO)(version);
-}
-function unexpected(output) {
-    return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
-}
-const PORT_STATES = [
-    ['open', /status=0 *$|server returned error|error getting response|bad header line|reset by peer/],
-    ['refused', /Connection refused/],
-    ['rejected', /No route to host|unreachable|connect.*(?:Permission denied|not permitted)/],
-    ['unresolved', /bad address|not known|name resolution|No address associated|does not resolve/],
-    ['filtered', /status=143|timed out/],
-];
-function portState(output) {
-    const [state] = PORT_STATES.find(([, pattern]) => pattern.test(output)) ?? [];
-    return state === undefined ? unexpected(output) : (0,known/* known */.eO)(state);
-}
-function etcdHealth(field) {
-    const health = ['healthy', 'NOSPACE', 'CORRUPT'].find((each) => field(`etcd-${each}`).includes('"health":"true"'));
-    if (health !== undefined)
-        return (0,known/* known */.eO)(health);
-    return field('etcd-healthy').includes(' 503 ') ? (0,known/* known */.eO)('unhealthy') : unexpected(field('etcd-healthy'));
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/upgrade-image.js
 
 
@@ -39059,6 +38395,8 @@ function describeUpgrade(host, project, step) {
 
 // EXTERNAL MODULE: ./lib/core/state/role-change/config-problem.js
 var config_problem = __webpack_require__(28141);
+// EXTERNAL MODULE: ./lib/adapters/hosts/data-directory/paths.js
+var paths = __webpack_require__(96575);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/data-directory/set-datastore-aside.js
 
 const DIRECTORY_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/data-directory/directories.sh');
@@ -39311,6 +38649,628 @@ async function checkSnapshots(own, { containers, definitions }, template) {
         return [];
     const problems = await checkSnapshotDir(dataDirectoryIn(own, container), snapshotDir);
     return source === own ? problems : problems.map((problem) => ({ ...problem, severity: 'warning' }));
+}
+
+// EXTERNAL MODULE: ./lib/core/fleet/critical-flags.js
+var critical_flags = __webpack_require__(84173);
+// EXTERNAL MODULE: ./lib/core/state/observed/host.js
+var host = __webpack_require__(81098);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/certificates.js
+
+
+
+const TRUSTED_CA = 'agent/server-ca.crt';
+const SERVER_CA = 'server/tls/server-ca.crt';
+const RENEWED_CERTIFICATES = {
+    server: [
+        'client-admin',
+        'client-auth-proxy',
+        'client-controller',
+        'client-k3s-cloud-controller',
+        'client-kube-apiserver',
+        'client-scheduler',
+        'client-supervisor',
+        'serving-kube-apiserver',
+        'etcd/client',
+        'etcd/peer-server-client',
+    ].map((name) => `server/tls/${name}.crt`),
+    agent: ['client-kubelet', 'serving-kubelet', 'client-kube-proxy', 'client-k3s-controller'].map((name) => `agent/${name}.crt`),
+};
+const RENEWAL_SECONDS = 30;
+function firstExpiryIn(facts, { role, dataDir, ageSeconds }) {
+    if (Math.abs(ageSeconds) < RENEWAL_SECONDS)
+        return undefined;
+    return RENEWED_CERTIFICATES[role]
+        .flatMap((path) => readFile(facts, path, ({ validTo }) => ({ path: `${dataDir}/${path}`, expiresAt: Date.parse(validTo) })))
+        .filter(({ expiresAt }) => Number.isFinite(expiresAt))
+        .sort((one, other) => one.expiresAt - other.expiresAt)[0];
+}
+function bundlesIn(facts) {
+    return { trustedBundle: bundleIn(facts, TRUSTED_CA), serverBundle: bundleIn(facts, SERVER_CA) };
+}
+function bundleIn(facts, path) {
+    const authorities = readFile(facts, path, ({ publicKey, validFrom }) => ({
+        key: sha256(publicKey.export({ type: 'spki', format: 'der' })),
+        issuedAt: Date.parse(validFrom),
+    }));
+    const [signer] = authorities;
+    return signer && { keys: authorities.map(({ key }) => key), issuedAt: signer.issuedAt };
+}
+function readFile(facts, path, read) {
+    const encoded = (0,remote_output/* valuesIn */.aC)(facts.split('\n'), `certificate ${path}`);
+    try {
+        return encoded.map((each) => read(new external_node_crypto_.X509Certificate(Buffer.from(each, 'base64'))));
+    }
+    catch {
+        return [];
+    }
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/node-facts.js
+
+
+
+function nodeFactsFunction() {
+    const constants = { LEAF_CERTIFICATES: Object.values(RENEWED_CERTIFICATES).flat().join(' '), TRUSTED_CA: TRUSTED_CA, SERVER_CA: SERVER_CA };
+    const assignments = Object.entries(constants).map(([name, value]) => `${name}=${(0,quoting/* quote */.hD)(value)}\n`);
+    return `node_facts() {\n${assignments.join('')}${(0,assets/* asset */.LY)('adapters/hosts/probes/node-facts.sh')}}\n`;
+}
+function parseNodeFacts(output) {
+    const field = (key) => new RegExp(`^${key} (\\S+)`, 'm').exec(output)?.[1];
+    return {
+        trustedCa: field('trusted-ca'),
+        serverCa: field('server-ca'),
+        apiPort: Number(field('api-port')) || undefined,
+        time: Number(field('time')) * 1000 || undefined,
+        uptimeSeconds: Number(field('uptime')),
+    };
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/probe.js
+
+
+
+
+
+
+
+
+
+
+
+const SETTING_FILTERS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/setting-filters.sh', {
+    SPLIT_FLAGS: host/* SPLIT_FLAGS */.td.join('|'),
+    CRITICAL_FLAGS: critical_flags/* CRITICAL_FLAG_NAMES */.i.join('|'),
+    ROLE_KEYS: taints/* ROLE_KEYS */.Yu,
+});
+const DATASTORE_PROBE = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/probe-datastore.sh', {
+    DATA: CONTAINER_DATA_DIR,
+    MARKERS: Object.values(paths/* DATASTORE_PATHS */.DZ).join(' '),
+});
+const CONTAINER_PROBE = SETTING_FILTERS +
+    (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/probe-container.sh', { DATA: CONTAINER_DATA_DIR, ROLE_MOUNT: ROLE_MOUNT }) +
+    DATASTORE_PROBE;
+function probeScript(probes) {
+    const functions = SETTING_FILTERS + (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/probe.sh', { ROLE_MOUNT: ROLE_MOUNT });
+    return `${functions}${probes.flatMap(buildProbeCommands).join('\n')}\n`;
+}
+function buildProbeCommands({ container, readsDefinition, readsDatastore }) {
+    const { id, role, entrypoint, state } = container;
+    const commands = [];
+    if (state === 'running') {
+        const probe = (0,quoting/* quote */.hD)(nodeFactsFunction() + CONTAINER_PROBE);
+        commands.push(`docker exec ${id} /bin/sh -c ${probe} 2>&1 | sed 's/^/${role} /'`);
+    }
+    else {
+        const markers = readsDatastore ? Object.values(paths/* DATASTORE_PATHS */.DZ) : [];
+        commands.push(...markers.map((marker) => `copied ${role} ${marker} ${id}:${CONTAINER_DATA_DIR}/server/${marker}`));
+        commands.push(`password ${role} ${id}:${paths/* NODE_PASSWORD */.Bz}`);
+    }
+    if (readsDefinition)
+        commands.push(`flags ${role} ${id}`);
+    commands.push(`guards ${role} ${(0,quoting/* quote */.hD)(`${id}:${entrypoint}`)}`);
+    return commands;
+}
+function volumeProbeScript(source, image, service) {
+    const select = image === null ? loadServiceScript(service) : `image=${(0,quoting/* quote */.hD)(image)}\n`;
+    const run = `docker run --rm --pull never --network none --user 0 --volume ${(0,quoting/* quote */.hD)(`${source}:${CONTAINER_DATA_DIR}:ro`)} --entrypoint /bin/sh "$image" -c ${(0,quoting/* quote */.hD)(DATASTORE_PROBE)}`;
+    const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${(0,quoting/* quote */.hD)(source)} >/dev/null`;
+    return `{\n${select}${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
+}
+function parseProbe(role, text) {
+    const prefix = new RegExp(`^${role} (?:definition )?`);
+    const lines = text.split('\n').flatMap((line) => (prefix.test(line) ? line.replace(prefix, '') : []));
+    const processes = lines.filter((line) => line.startsWith('runs '));
+    const valuesOf = (key) => (0,remote_output/* valuesIn */.aC)(lines, key).map((value) => value.trim());
+    const facts = lines.join('\n');
+    const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
+    const ageSeconds = uptimeSeconds - Number(valuesOf('started')[0]) / 100;
+    const k3s = processes.some((line) => line.includes('k3s'));
+    const isComplete = lines.includes('end');
+    return {
+        trustedCa,
+        serverCa,
+        time,
+        ...bundlesIn(facts),
+        firstExpiry: k3s && role !== 'volume' ? firstExpiryIn(facts, { role, dataDir: CONTAINER_DATA_DIR, ageSeconds }) : undefined,
+        apiPort: apiPort ?? valuesOf('port').map(Number).at(-1),
+        ageSeconds,
+        isComplete,
+        taints: isComplete && lines.includes('inspected') ? valuesOf('taint') : undefined,
+        nodePassword: valuesOf('password')[0],
+        regradeLevel: valuesOf('level')[0],
+        allowsServer: valuesOf('allows')[0] === 'server',
+        enforcesRole: lines.includes('obeys'),
+        isOwnEntrypoint: lines.includes('own'),
+        entrypointWords: valuesOf('critical').flatMap((each) => each.split(/ +/)),
+        hasConfigFile: lines.includes('configured'),
+        splitFlag: host/* SPLIT_FLAGS */.td.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),
+        k3s,
+        isStarting: processes.some((line) => line.includes('tailscale')),
+        has: (path) => hasDatastorePath(lines, path),
+    };
+}
+function hasDatastorePath(lines, path) {
+    const [copyOutput] = (0,remote_output/* valuesIn */.aC)(lines, `copy ${path}`);
+    if (copyOutput === undefined) {
+        if (lines.includes('end'))
+            return (0,known/* known */.eO)(lines.includes(`there ${path}`));
+        return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(lines[0] ?? 'the container probe printed nothing'));
+    }
+    if (copyOutput.startsWith(path.split('/').at(-1) ?? ''))
+        return (0,known/* known */.eO)(true);
+    return /could not find|no such/i.test(copyOutput) ? (0,known/* known */.eO)(false) : (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(copyOutput));
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/datastore.js
+
+
+
+
+
+function locateDatastore({ containers, definitions, volumes }) {
+    if (containers.server !== null)
+        return { kind: 'server' };
+    const volume = (role) => definitions[role]?.volumes.find(({ target }) => target === CONTAINER_DATA_DIR)?.source;
+    const declared = volume('server');
+    if (declared === volume('agent') && containers.agent !== null)
+        return { kind: 'agent' };
+    if (declared === undefined)
+        return { kind: 'none' };
+    const isPathOrVariable = /[/$]/.test(declared);
+    const source = isPathOrVariable ? declared : volumes.get(declared);
+    if (source === undefined)
+        return { kind: 'none' };
+    if (source.includes('$'))
+        return { kind: 'unreadable', source };
+    return { kind: 'volume', source, image: containers.agent?.image ?? null };
+}
+const unknownDatastore = (why) => ({ datastore: (0,known/* unknown */.L5)(why), tombstone: (0,known/* unknown */.L5)(why) });
+function observeDatastore(host, project, probeOutput) {
+    const location = locateDatastore(project);
+    if (location.kind === 'none')
+        return { datastore: (0,known/* known */.eO)('none'), tombstone: (0,known/* known */.eO)(false) };
+    const unreadable = (source) => {
+        const create = composeCommand(host, project, 'up', '--no-start', project.definitions.server?.service ?? 'k3s');
+        return unknownDatastore(`the volume ${source} cannot be inspected without a container. Run "${create}" there`);
+    };
+    if (location.kind === 'unreadable')
+        return unreadable(location.source);
+    const { has, isComplete } = parseProbe(location.kind, probeOutput);
+    if (location.kind === 'volume' && !isComplete)
+        return unreadable(location.source);
+    const [etcd, sqlite] = [has(paths/* DATASTORE_PATHS */.DZ.etcd), has(paths/* DATASTORE_PATHS */.DZ.sqlite)];
+    const datastore = () => {
+        if (etcd.kind === 'unknown')
+            return etcd;
+        if (sqlite.kind === 'unknown')
+            return sqlite;
+        if (etcd.value)
+            return (0,known/* known */.eO)('etcd');
+        return (0,known/* known */.eO)(sqlite.value ? 'sqlite' : 'none');
+    };
+    return {
+        datastore: datastore(),
+        hasUnmigratedSqlite: (0,paths/* hasUnmigratedSqlite */.db)((path) => (0,known/* valueOr */.dd)(has(path), false)),
+        tombstone: has(paths/* DATASTORE_PATHS */.DZ.tombstone),
+    };
+}
+
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
+var collection_settings = __webpack_require__(1610);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/server-settings.js
+
+
+function compareSettings(host, { env, files, containers: { server } }) {
+    if (server === null || host.role !== 'server')
+        return [];
+    const settings = [];
+    const sans = variableIn(env, 'K3S_TLS_SAN_LIST');
+    const isTemplated = variableIn(env, 'COMPOSE_PROFILES') === undefined;
+    const followsInventory = isTemplated && sans !== undefined && isDerivedList(host, sans.value.split(' '), files.get('servers'));
+    if (followsInventory && server.tlsSans !== null)
+        settings.push({ variable: sans, inContainer: server.tlsSans, desired: host.tlsSans.join(' ') });
+    const url = joinUrlIn(env, 'server');
+    const written = files.get('join-url');
+    if (url !== undefined && written !== undefined)
+        settings.push({ variable: url, inContainer: server.joinUrl, desired: (0,collection_settings/* serverUrlInEnv */.zY)(host, written) });
+    return settings.filter(({ variable }) => isLiteral(variable));
+}
+function isDerivedList(host, names, recorded = '') {
+    const declared = declaredNames(host);
+    const servers = [...declared, ...recorded.split(' ')];
+    const isExtended = declared.every((name) => names.includes(name)) && names.some((name) => !servers.includes(name));
+    return names.includes(host.address) && !isExtended;
+}
+function declaredNames({ serverAddresses, tlsSans }) {
+    return [...new Set([...serverAddresses, ...tlsSans])];
+}
+function staleServerSettings(host, project) {
+    return compareSettings(host, project).flatMap(({ variable, inContainer, desired }) => inContainer === desired ? [] : variable.name);
+}
+function editsForServerSettings(host, project) {
+    return compareSettings(host, project).flatMap(({ variable: { line, name, value }, desired }) => value === desired ? [] : { line, text: `${name}=${desired}` });
+}
+function missingPeerAddress(host, { env }) {
+    const { role, etcdLan } = host;
+    if (role !== 'server' || !etcdLan)
+        return null;
+    const address = findPeerAddress(env, host);
+    if (address && address === (etcdLan.address ?? address))
+        return null;
+    return "github_runner_cluster_etcd_peers_over_lan is on, but .env does not have this host's K3S_ETCD_PEER_ADDRESS. Declare the host as an eligible agent with its github_runner_cluster_etcd_lan_address. Run the playbook for that host only. Then promote the host in a separate commit.";
+}
+
+// EXTERNAL MODULE: ./lib/core/state/volumes.js
+var volumes = __webpack_require__(13890);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/mounts.js
+
+
+
+function mountChange(project, role) {
+    const old = otherRole(role);
+    return {
+        from: project.containers[old] === null ? declaredMounts(project, old) : containerMounts(project, old),
+        to: declaredMounts(project, role),
+    };
+}
+function unchangedMounts(project, role) {
+    const { from } = mountChange(project, otherRole(role));
+    return { from, to: from };
+}
+const findDeclaration = ({ definitions }, role, target) => definitions[role]?.volumes.find((each) => each.target !== undefined && external_node_path_.posix.resolve('/', each.target) === target);
+function containerMounts(project, role) {
+    return (project.containers[role]?.mounts ?? []).map(({ Type, Name, Source, Destination }) => ({
+        target: Destination,
+        source: Name ?? Source.replace(/^\/host_mnt(?=\/)/, ''),
+        subpath: findDeclaration(project, role, Destination)?.volume?.subpath ?? '',
+        state: Type === 'tmpfs' ? 'temporary' : 'known',
+    }));
+}
+function declaredMounts(project, role) {
+    const volumes = project.definitions[role]?.volumes ?? [];
+    const declared = volumes.flatMap((declaration) => resolveMount(project, role, declaration) ?? []);
+    const anonymous = containerMounts(project, role).filter(({ source, target }) => /^[0-9a-f]{64}$/.test(source) && !declared.some((each) => each.target === target));
+    return [...declared, ...anonymous];
+}
+function resolveMount(project, role, declaration) {
+    if (declaration.target === undefined)
+        return null;
+    const { type, source, volume } = declaration;
+    const target = external_node_path_.posix.resolve('/', declaration.target);
+    const mount = { target, source: source ?? role, subpath: volume?.subpath ?? '' };
+    const inContainer = (of) => containerMounts(project, of).find((other) => other.target === target);
+    if (type === 'tmpfs')
+        return { ...mount, state: 'temporary' };
+    if (source === undefined)
+        return inContainer(role) ?? { ...mount, state: 'missing' };
+    const isPathOrVariable = /[/$]/.test(source);
+    const name = isPathOrVariable ? source : project.volumes.get(source);
+    if (name !== undefined && !name.includes('$'))
+        return { ...mount, source: name, state: 'known' };
+    const isSameInBoth = findDeclaration(project, otherRole(role), target)?.source === source;
+    const resolved = (isSameInBoth ? inContainer(otherRole(role)) : undefined) ?? inContainer(role);
+    if (resolved !== undefined)
+        return { ...resolved, subpath: mount.subpath };
+    return { ...mount, state: name === undefined ? 'missing' : 'variable' };
+}
+function locatePath(mounts, path) {
+    const [mount] = mounts
+        .filter(({ target }) => (0,volumes/* isWithin */.UO)(path, target))
+        .toSorted((a, b) => b.target.length - a.target.length);
+    if (mount === undefined || mount.state === 'temporary')
+        return null;
+    return { ...mount, path: external_node_path_.posix.join(mount.subpath, external_node_path_.posix.relative(mount.target, path)) };
+}
+function isShared(change, path) {
+    const [from, to] = [locatePath(change.from, path), locatePath(change.to, path)];
+    return (from !== null && to !== null && external_node_path_.posix.join(from.source, from.path, '/') === external_node_path_.posix.join(to.source, to.path, '/'));
+}
+function storagePlaces(change) {
+    const [from, to] = [change.from, change.to].map((mounts) => mounts.some(({ target }) => target === volumes/* STORAGE */.O3) ? null : locatePath(mounts, external_node_path_.posix.dirname(volumes/* STORAGE */.O3)));
+    return from && to && !isShared(change, volumes/* STORAGE */.O3) ? { from, to } : null;
+}
+function survives(change, path) {
+    const targets = [...change.from, ...change.to].map(({ target }) => target);
+    const isCopied = (each) => (0,volumes/* isWithin */.UO)(each, volumes/* STORAGE */.O3) &&
+        storagePlaces(change) !== null &&
+        !targets.some((target) => (0,volumes/* isWithin */.UO)(target, volumes/* STORAGE */.O3) && (0,volumes/* isWithin */.UO)(each, target));
+    const root = external_node_path_.posix.resolve('/', path);
+    const parts = [root, ...targets.filter((target) => (0,volumes/* isWithin */.UO)(target, root))];
+    return parts.every((each) => isShared(change, each) || isCopied(each));
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/owning-role.js
+
+
+
+
+function observeStorage(project, services) {
+    const { files, containers } = project;
+    const [recorded, phase] = files.get('role') === '' ? (files.get(HOLDER_FILE)?.split(' ') ?? []) : [];
+    const only = (test) => fleet/* ROLES */.gg.find((role) => test(role) && !test(otherRole(role)));
+    const mayHaveData = (role) => containers[role] !== null || storagePlaces(mountChange(project, role))?.to.state !== 'missing';
+    const holder = only((role) => role === recorded) ??
+        only((role) => services[role].state === 'running') ??
+        only((role) => role === files.get('role')) ??
+        only(mayHaveData) ??
+        null;
+    return {
+        holder,
+        isSeparate: storagePlaces(mountChange(project, otherRole(holder ?? 'server'))) !== null,
+        phase: holder === recorded && (phase === 'copying' || phase === 'copied') ? phase : null,
+    };
+}
+function writeHolderScript(holder, phase) {
+    const write = writeRoleFilesScript({ [HOLDER_FILE]: phase === null ? holder : `${holder} ${phase}` });
+    return `${write}sync fleet-role.d fleet-role.d/${HOLDER_FILE} || exit 1\n`;
+}
+function recordHolderScript({ storage, roleFile, engine }) {
+    if (engine !== undefined && roleFile === 'server')
+        return writeHolderScript(roleFile, null);
+    if (storage?.isSeparate && storage.holder !== null)
+        return writeHolderScript(storage.holder, storage.phase);
+    return roleFile === 'nobody' ? '' : writeRoleFilesScript({ [HOLDER_FILE]: null });
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/observation.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function buildObservation(host, project, probeOutput) {
+    const { containers, files } = project;
+    const probe = { server: parseProbe('server', probeOutput), agent: parseProbe('agent', probeOutput) };
+    const services = { server: observeService(project, probe, 'server'), agent: observeService(project, probe, 'agent') };
+    const all = listContainers(project);
+    const current = currentContainer(project);
+    const currentProbe = current && probe[current.role];
+    const whyUnknown = explainUnknownServices(host, project, probe);
+    const { datastore, hasUnmigratedSqlite = false, tombstone, } = whyUnknown === null ? observeDatastore(host, project, probeOutput) : unknownDatastore(whyUnknown);
+    const hasNoDatastore = (0,known/* valueOr */.dd)(datastore, null) === 'none';
+    return {
+        kind: 'reached',
+        services: whyUnknown === null ? (0,known/* known */.eO)(services) : (0,known/* unknown */.L5)(whyUnknown),
+        engine: whyUnknown === project.dockerError ? project.engine : undefined,
+        missingServices: missingServices(host, project),
+        roleFile: parseRoleFile(files.get('role')),
+        ...observeGuards(project),
+        serverLeftovers: serverLeftovers(host, project),
+        trustedCa: currentProbe?.trustedCa,
+        serverCa: probe.server.serverCa,
+        trustedBundle: currentProbe?.trustedBundle,
+        serverBundle: probe.server.serverBundle,
+        firstExpiry: currentProbe?.firstExpiry,
+        time: probe.server.time ?? probe.agent.time,
+        apiPort: probe.server.apiPort,
+        containerAllowsServer: services.server.guarded && probe.server.allowsServer,
+        takenDown: restoreCommands(host, project),
+        recreateCommands: recreateCommands(host, project),
+        staleSettings: services.server.state === 'running' ? staleServerSettings(host, project) : [],
+        needsJoinUrlFile: needsJoinUrlFile(host, project),
+        appliedRole: files.get('applied-role'),
+        managedFiles: classifyManagedFiles(host, project),
+        keepsRoleFile: keepsRoleFile(host),
+        hostsHeadscale: containers.server?.hostsHeadscale === true,
+        ...observeJoinUrl(project, current, probe),
+        clusterId: files.get('cluster') || null,
+        wasOnSqlite: files.has('sqlite'),
+        recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
+        nodeName: current?.nodeName ?? null,
+        datastore,
+        hasUnmigratedSqlite,
+        tombstone,
+        token: all.length === 0 ? (0,known/* unknown */.L5)('the host has no k3s container to inspect') : (0,known/* known */.eO)(all.some((each) => each.token)),
+        nodePasswords: listNodePasswords(all, probe),
+        storage: whyUnknown === null && all.length > 0 ? observeStorage(project, services) : undefined,
+        dataDir: CONTAINER_DATA_DIR,
+        obstacle: explainUnchangeable(host, project, probe) ?? (hasNoDatastore ? missingPeerAddress(host, project) : null),
+    };
+}
+function observeService(project, probe, role) {
+    const container = project.containers[role];
+    const definition = project.definitions[role];
+    const state = classifyService(container, definition, probe[role]);
+    const restarts = container?.restarts ?? 0;
+    const awaitsRestart = container?.state === 'restarting';
+    const regradeLevel = role === 'server' && probe.server.k3s ? (0,host/* parseRegradeLevel */.YE)(probe.server.regradeLevel) : undefined;
+    return {
+        state,
+        ...assessStability({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
+        name: container?.name ?? '',
+        guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
+        restarts,
+        instance: container === null ? '' : instanceOf(container),
+        taints: probe[role].taints,
+        splitFlag: probe[role].splitFlag ?? (regradeLevel === 'etcd-only' ? 'disable-apiserver' : undefined),
+        regradeLevel,
+        ...(role === 'server' ? observeCriticalFlags(project, probe) : {}),
+    };
+}
+function observeCriticalFlags(project, probe) {
+    const definition = project.definitions.server;
+    if (definition === null || definition.hasConfigFile || probe.server.hasConfigFile)
+        return {};
+    const { words } = definition;
+    if (words.some((word) => word.startsWith('$')))
+        return {};
+    const isFromImage = definition.entrypoint === '';
+    const container = listContainers(project).find(({ entrypoint }) => isFromImage || entrypoint === definition.entrypoint);
+    const script = container && probe[container.role];
+    if (definition.entrypoint === INSTALLED_ENTRYPOINT || script?.isOwnEntrypoint)
+        return { criticalFlags: (0,critical_flags/* parseCriticalFlags */.g5)(words) };
+    if (!script?.enforcesRole)
+        return {};
+    return { criticalFlags: (0,critical_flags/* parseCriticalFlags */.g5)([...script.entrypointWords, ...words]), hasEstimatedFlags: true };
+}
+function classifyService(container, definition, probe) {
+    if (container === null)
+        return definition === null ? 'absent' : 'stopped';
+    if (container.state === 'paused' || probe.k3s)
+        return 'running';
+    if (container.state === 'restarting' || probe.isStarting || isUnprobed(container, probe))
+        return 'starting';
+    return container.state === 'running' ? 'held' : 'stopped';
+}
+function isUnprobed(container, probe) {
+    return container.state === 'running' && !probe.isComplete;
+}
+function enforcesRole({ containers, definitions }, probe, role) {
+    if (containers[role] !== null)
+        return probe[role].enforcesRole;
+    const other = otherRole(role);
+    return probe[other].enforcesRole && definitions[role]?.entrypoint === containers[other]?.entrypoint;
+}
+function explainUnknownServices(host, project, probe) {
+    const silent = listContainers(project).find((each) => each.restarts === 0 && isUnprobed(each, probe[each.role]));
+    const execFailure = silent ? `"docker exec" does not work in the container ${silent.name}` : null;
+    return explainMissedNode(host, project) ?? execFailure;
+}
+function parseRoleFile(text) {
+    if (text === undefined)
+        return null;
+    return text === 'server' || text === 'agent' ? text : 'nobody';
+}
+function observeGuards(project) {
+    const guardDifferences = [];
+    for (const definition of Object.values(project.definitions)) {
+        if (definition !== null && !isMounted(null, definition))
+            guardDifferences.push(`the service ${definition.service} does not mount fleet-role.d`);
+    }
+    if (project.engine !== undefined && !project.mentionsRoleDirectory)
+        guardDifferences.push('no Compose file mounts fleet-role.d');
+    for (const name of project.format1.modifiedScripts)
+        guardDifferences.push(`fleet-role.d/${name} was modified`);
+    const isIntact = guardDifferences.length === 0;
+    const isCurrent = upgradeScript(project) === '';
+    return { hasGuards: isIntact && isCurrent, hasEarlierGuards: isIntact && !isCurrent, guardDifferences };
+}
+function serverLeftovers(host, { env, files }) {
+    if (files.get('role') !== 'agent' || host.eligible === true)
+        return [];
+    const settings = [];
+    const profiles = variableIn(env, 'COMPOSE_PROFILES')?.value.split(/\s*,\s*/) ?? [];
+    if (profiles.includes('server') && !profiles.includes('agent'))
+        settings.push('COMPOSE_PROFILES=server in .env');
+    if (host.role === 'agent' && editsForPeerAddress(env, 'agent', host).length > 0)
+        settings.push('K3S_ETCD_PEER_ADDRESS in .env');
+    return settings;
+}
+function observeJoinUrl({ files, env }, container, probe) {
+    if (container === undefined)
+        return { joinUrl: files.get('join-url') ?? '' };
+    const { role } = container;
+    const { isOwnEntrypoint } = probe[role];
+    const fromFile = role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
+    const variable = joinUrlIn(env, role);
+    const fromEnv = variable !== undefined && isLiteral(variable) ? variable.value : undefined;
+    const followsEnv = fromEnv !== undefined && (role === 'server' || !isOwnEntrypoint);
+    const atCreation = followsEnv ? { containerJoinUrl: container.joinUrl } : {};
+    if (fromFile)
+        return { joinUrl: fromFile, ...atCreation };
+    const joinUrl = (0,redact_secrets/* maskTrailingText */.eF)(fromEnv ?? container.joinUrl);
+    const hasStaleJoinUrl = role === 'agent' && isUp(container) && joinUrl !== container.joinUrl;
+    return { joinUrl, ...atCreation, hasStaleJoinUrl };
+}
+function listNodePasswords(containers, probe) {
+    const passwords = containers.flatMap(({ role }) => probe[role].nodePassword ?? []);
+    const areAllRead = containers.length > 0 && passwords.length === containers.length;
+    return areAllRead ? passwords.filter(Boolean) : undefined;
+}
+function explainUnchangeable(host, project, probe) {
+    const { definitions, composeError } = project;
+    if (composeError !== null)
+        return `The Compose project cannot be used: ${composeError}.`;
+    if (explainMissedNode(host, project) !== null)
+        return null;
+    const all = listContainers(project);
+    const unguarded = all.find((each) => !probe[each.role].enforcesRole);
+    if (unguarded !== undefined) {
+        const fix = project.belongsToCollection
+            ? 'Update the collection exadev.github_runner to 2.34 or newer and run its playbook.'
+            : "If the collection exadev.github_runner installed it, update that to 2.34 or newer. Otherwise use the entrypoint of fleet-role's examples/node, and pass it the same k3s flags.";
+        return `The entrypoint ${unguarded.entrypoint} of ${unguarded.name} ignores the role file. ${fix}`;
+    }
+    const service = (definitions.server ?? definitions.agent)?.service;
+    if (service === undefined)
+        return 'The Compose files define no service that runs k3s server or k3s agent.';
+    if (all.length > 0)
+        return null;
+    const command = composeCommand(host, project, 'up', '--no-start', service);
+    return `The host has no k3s container. Run "${command}" there.`;
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/observe.js
+
+
+
+
+
+
+const ATTEMPTS = 3;
+async function observe(own, attempts = ATTEMPTS) {
+    const { connection, host, inspections } = own;
+    const project = await readProject(own);
+    if ('kind' in project)
+        return project;
+    inspections?.recordProject(project);
+    if (project.dockerError !== null)
+        return buildObservation(host, project, '');
+    const containers = listContainers(project);
+    const remembered = containers.map((each) => inspections?.memory.definitionOf(each) ?? '');
+    const script = observe_buildProbeScript(host, project, remembered);
+    const result = await confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
+    if (result.kind !== 'done')
+        return asUnreachable(host, result);
+    const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));
+    if (hasExited && attempts > 1)
+        return observe(own, attempts - 1);
+    for (const each of containers)
+        inspections?.memory.rememberDefinition(each, result.stdout);
+    return buildObservation(host, project, [result.stdout, ...remembered].join('\n'));
+}
+function observe_buildProbeScript(host, project, remembered) {
+    const location = locateDatastore(project);
+    const probes = listContainers(project).map((container, index) => ({
+        container,
+        readsDefinition: remembered[index] === '',
+        readsDatastore: container.role === location.kind,
+    }));
+    const volumeProbe = location.kind === 'volume'
+        ? volumeProbeScript(location.source, location.image, project.definitions.server?.service ?? '')
+        : '';
+    return `${projectPreamble(host, ':')}${probeScript(probes)}${volumeProbe}`;
 }
 
 ;// CONCATENATED MODULE: ./lib/core/state/purge-keys.js
@@ -40246,47 +40206,6 @@ function readBackScript(role, { services }) {
 }
 async function runStep(own, script, seconds = 60) {
     return toStepResult(await runInProject(own, script, seconds));
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/entrypoint.js
-
-
-
-
-
-
-
-
-
-
-const entrypoint_SCRIPT = 'node-entrypoint.sh';
-const composeWithEntrypoint = {
-    ...compose,
-    observe: (own) => observe(own, true),
-    async executeStep(own, step, observed, template) {
-        const { connection, host } = own;
-        const result = await compose.executeStep(own, step, observed, template);
-        if (!result.ok || step.action !== 'install-guards')
-            return result;
-        const project = await inspectProject({ connection, host });
-        const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
-        const script = isWanted ? installScript(project) : restoreScript(project);
-        const installed = await runInProject(own, FILE_FUNCTIONS + script, 60);
-        return installed.kind === 'done'
-            ? step_result.OK
-            : (0,step_result/* failed */.g)(`The entrypoint could not be replaced: ${describeFailure(installed)}.`);
-    },
-};
-function write(path, text, mode) {
-    return `replace_file ${mode} ${path} ${(0,quoting/* quote */.hD)(text)}\n`;
-}
-function installScript(project) {
-    const script = write(`fleet-role.d/${entrypoint_SCRIPT}`, (0,assets/* asset */.LY)(`node/${entrypoint_SCRIPT}`), '755');
-    return `${script}${write(collection_override/* OVERRIDE */.X5, overrideText(project, INSTALLED_ENTRYPOINT), '644')}check_entrypoint ${INSTALLED_ENTRYPOINT}\n`;
-}
-function restoreScript(project) {
-    const isPending = Object.values(project.definitions).some((each) => each?.entrypoint === INSTALLED_ENTRYPOINT);
-    return isPending ? write(collection_override/* OVERRIDE */.X5, overrideText(project), '644') : '';
 }
 
 // EXTERNAL MODULE: external "node:timers/promises"
@@ -43066,6 +42985,8 @@ async function newRoleToken(machine, step, peer) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/variables.js
 var variables = __webpack_require__(71185);
+// EXTERNAL MODULE: ./lib/core/text/sizes.js
+var sizes = __webpack_require__(81513);
 // EXTERNAL MODULE: ./lib/core/fleet/topology/connection.js
 var connection = __webpack_require__(20442);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/upgrade/verified-releases.js
@@ -43126,6 +43047,7 @@ async function loadAndDownload(url, options) {
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/systemd/upgrade-binary.js
+
 
 
 
@@ -43223,11 +43145,10 @@ function describeLackOfSpace(output, size, isStaged) {
         free: Number(free) * 1024,
         needed: needs[index] ?? 0,
     }));
-    const mebibytes = (bytes) => `${Math.ceil(bytes / 2 ** 20)} MiB`;
     for (const { device, path, free } of directories) {
         const needed = directories.filter((each) => each.device === device).reduce((sum, each) => sum + each.needed, 0);
         if (free < needed)
-            return `${path} has ${mebibytes(free)} free, and the upgrade needs ${mebibytes(needed)} there`;
+            return `${path} has ${(0,sizes/* formatBytes */.z)(free)} free, and the upgrade needs ${(0,sizes/* formatBytes */.z)(needed)} there`;
     }
     return null;
 }
@@ -43432,9 +43353,8 @@ function writeIdentity(machine, { identity, onSqlite }) {
 
 
 
-
-function createHosts(connector, { replaceEntrypoint = false, isStatus = false, releases = openReleases(), findsOwnMachine = false, } = {}) {
-    const runtimes = { compose: replaceEntrypoint ? composeWithEntrypoint : compose, native: systemd };
+function createHosts(connector, { isStatus = false, releases = openReleases(), findsOwnMachine = false } = {}) {
+    const runtimes = { compose: compose, native: systemd };
     const cache = new HostCache(connector, { isStatus });
     const runtimeOf = (host) => runtimes[cache.withDetectedSettings(host).runtime];
     const asUnknownSentence = onHostError(({ message }) => (0,known/* unknown */.L5)(message));
@@ -43802,20 +43722,14 @@ const VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     path: hostPath || localPath,
 }));
 async function observeOtherNodes(kubectl, node) {
-    const all = podQuery();
-    const lists = (0,query/* combine */.kg)({ Pod: all, Node: NODES, PersistentVolume: VOLUMES });
-    const [listed] = await kubectl.run([lists]);
-    const pods = all.parse(lists.resultFor('Pod', listed));
-    const nodes = NODES.parse(lists.resultFor('Node', listed));
-    const volumes = VOLUMES.parse(lists.resultFor('PersistentVolume', listed));
-    if (pods.kind === 'unknown')
-        return pods;
-    if (nodes.kind === 'unknown')
-        return nodes;
-    if (volumes.kind === 'unknown')
-        return volumes;
-    const others = nodes.value.filter(({ name }) => name !== node);
-    return (0,known/* known */.eO)(new scheduling/* Placement */.W(others, pods.value.filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod)), volumes.value));
+    const lists = (0,query/* combine */.kg)({ Pod: podQuery(), Node: NODES, PersistentVolume: VOLUMES });
+    const listed = lists.parse((await kubectl.run([lists]))[0]);
+    if (listed.kind === 'unknown')
+        return listed;
+    const { Pod: pods, Node: nodes, PersistentVolume: volumes } = listed.value;
+    const others = nodes.filter(({ name }) => name !== node);
+    const unfinished = pods.filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
+    return (0,known/* known */.eO)(new scheduling/* Placement */.W(others, unfinished, volumes));
 }
 function sumResources(cpu, memory) {
     const sum = (quantities) => quantities.split(' ').reduce((total, each) => total + parseQuantity(each), 0);
@@ -43846,10 +43760,10 @@ async function observeDns(kubectl, pods) {
 }
 const OBSERVE_SECONDS = 90;
 async function observeWorkloads(kubectl, selector) {
-    const [all, selected] = [podQuery(), runnerQuery(selector)];
-    const lists = (0,query/* combine */.kg)({ Pod: all, Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
+    const selected = runnerQuery(selector);
+    const lists = (0,query/* combine */.kg)({ Pod: podQuery(), Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
     const [sets, listed, runners] = await kubectl.run([SCALE_SETS, lists, selected], OBSERVE_SECONDS);
-    const pods = all.parse(lists.resultFor('Pod', listed));
+    const pods = lists.parseKind('Pod', listed);
     const lacksController = sets?.kind === 'refused' && sets.why.includes(kubectl_kubectl/* UNKNOWN_TYPE */.qz);
     const why = selectorError(runners);
     return {
@@ -43857,9 +43771,9 @@ async function observeWorkloads(kubectl, selector) {
         pods,
         scaleSets: lacksController ? (0,known/* known */.eO)([]) : SCALE_SETS.parse(sets),
         dns: await observeDns(kubectl, pods),
-        nodes: NODES.parse(lists.resultFor('Node', listed)),
-        budgets: BUDGETS.parse(lists.resultFor('PodDisruptionBudget', listed)),
-        volumes: VOLUMES.parse(lists.resultFor('PersistentVolume', listed)),
+        nodes: lists.parseKind('Node', listed),
+        budgets: lists.parseKind('PodDisruptionBudget', listed),
+        volumes: lists.parseKind('PersistentVolume', listed),
     };
 }
 async function findOwnNodes(kubectl, candidates) {
@@ -44093,16 +44007,11 @@ const REPLICA_SETS = (0,query/* query */.P)(['replicasets.apps', '--all-namespac
 }));
 const PODS_AND_NODES = (0,query/* combine */.kg)({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
 function parsePodsAndNodes(result) {
-    const pods = PODS.parse(PODS_AND_NODES.resultFor('Pod', result));
-    const replicaSets = REPLICA_SETS.parse(PODS_AND_NODES.resultFor('ReplicaSet', result));
-    const nodes = NODES.parse(PODS_AND_NODES.resultFor('Node', result));
-    if (pods.kind === 'unknown')
-        return pods;
-    if (replicaSets.kind === 'unknown')
-        return replicaSets;
-    if (nodes.kind === 'unknown')
-        return nodes;
-    return (0,known/* known */.eO)({ pods: pods.value, replicaSets: replicaSets.value, nodes: nodes.value });
+    const lists = PODS_AND_NODES.parse(result);
+    if (lists.kind === 'unknown')
+        return lists;
+    const { Pod: pods, ReplicaSet: replicaSets, Node: nodes } = lists.value;
+    return (0,known/* known */.eO)({ pods, replicaSets, nodes });
 }
 async function readPods(servers) {
     return parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
@@ -45943,7 +45852,6 @@ function openHosts({ settings, event, io, intent }, { timeAsleep }) {
         onSecretFiles: io.onSecretFiles,
     });
     return createHosts(connector, {
-        replaceEntrypoint: settings.installGuards === 'always',
         isStatus: command_properties/* COMMANDS */.Lo[event.mode].report === 'status',
         releases: openReleases(settings.k3sMirror ?? undefined, io.signal),
         findsOwnMachine: settings.command !== null,
@@ -46317,6 +46225,8 @@ function listUses(inventory) {
 var host_pairs = __webpack_require__(65118);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/lost-hosts.js
 var lost_hosts = __webpack_require__(43628);
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/core/fleet/discovery/doubts.js
 var doubts = __webpack_require__(25738);
 // EXTERNAL MODULE: ./lib/core/fleet/discovery/find-clusters.js + 2 modules
@@ -46464,6 +46374,7 @@ function stillListed({ removed, after, inventory }) {
 
 
 
+
 function checkPin(edit, members) {
     const { before, after, baseInventory, inventory, removed } = edit;
     const pin = pinOf(after);
@@ -46487,7 +46398,7 @@ function checkPin(edit, members) {
     const problems = warnings
         .filter(({ hosts }) => hosts.some(isRemoved))
         .map((each) => ({ ...each, code: 'other-groups' }));
-    const isPinEdited = JSON.stringify(pin) !== JSON.stringify(basePin);
+    const isPinEdited = !(0,external_node_util_.isDeepStrictEqual)(pin, basePin);
     if (atBase.unclear === null && atHead.unclear !== null && !isPinEdited)
         warnings.push(unclearWarning(after, atHead.unclear));
     return { problems, warnings };
@@ -46781,6 +46692,8 @@ function sshAddresses({ after, kept, inventory }) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/diff/hidden-variables.js
 var hidden_variables = __webpack_require__(56100);
+// EXTERNAL MODULE: ./lib/core/fleet/topology/removed-variables.js
+var removed_variables = __webpack_require__(75364);
 // EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
 var variables_files = __webpack_require__(8763);
 // EXTERNAL MODULE: ./lib/engine/revisions/fleet-reader.js + 2 modules
@@ -46879,6 +46792,7 @@ async function withoutLineEndingChanges(changed, commit, workTree) {
 
 
 
+
 async function readFleets(repository, { requested, files, ignoredInventory, base, newerCommits }, settings, mask, sops, audience = 'others') {
     const reader = new fleet_reader/* FleetReader */.G(repository, settings, mask, sops, audience);
     const at = (commit) => readAsBase(reader, commit, ignoredInventory);
@@ -46922,7 +46836,11 @@ async function readAsBase(reader, commit, ignoredInventory) {
     }
     try {
         const { fleet } = await reader.readEarlierCommit(commit);
-        return { commit, fleet, unreadable: null };
+        const removedName = (0,removed_variables/* findRemovedName */.h)(fleet);
+        if (removedName === undefined)
+            return { commit, fleet, unreadable: null };
+        const unreadable = `The roles in commit ${commit.slice(0, 12)} are unknown, because it has ${removedName}.`;
+        return { ...plan_inputs/* NO_BASE */.GX, unreadable, removedName };
     }
     catch (error) {
         if (error instanceof repository/* CommitError */.kM)
@@ -47036,13 +46954,14 @@ function chooseCommitRules(settings, event, io, { head }) {
     const { run, access, isDestructive } = command_properties/* COMMANDS */.Lo[event.mode];
     const isApply = run === 'apply' && access === 'writes' && !isDestructive;
     const mayBeSuperseded = (isApply || run === 'rejoin') && settings.ref === null && event.checkCommit === head.commit;
+    const isPush = io.env.GITHUB_EVENT_NAME === 'push';
     const isOnlyForMerges = settings.requireReviewedPlan === 'merges';
     const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
     if (!isApply || !settings.requireReviewedPlan || isExempt)
-        return { mayBeSuperseded };
+        return { mayBeSuperseded, isPush };
     const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
-    const listEarlierRuns = io.env.GITHUB_EVENT_NAME === 'push' ? io.listEarlierRuns : undefined;
-    return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
+    const listEarlierRuns = isPush ? io.listEarlierRuns : undefined;
+    return { mayBeSuperseded, isPush, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
 }
 
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/io.js
@@ -47082,11 +47001,9 @@ function createInputs(settings, event, io, { head, base }) {
     return (0,plan_inputs/* planInputs */.Zp)(head, base, { preview });
 }
 function createIntent(settings, run, io) {
-    const skipGuards = settings.installGuards === 'never';
-    const rollout = skipGuards ? 'none' : settings.rollout;
+    const { rollout } = settings;
     return {
         ...run,
-        skipGuards,
         rollout: rollout === 'servers' || rollout === 'all',
         rolloutAgents: rollout === 'all',
         skipsRollout: rollout === 'none',
@@ -47267,8 +47184,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 123 modules
-var clients = __webpack_require__(79574);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 122 modules
+var clients = __webpack_require__(22574);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -49311,10 +49228,7 @@ function handleFailure({ view, givenUp, outcome, options }, batch, step, reason)
         outcome.failAndSkipHost(step, reason);
 }
 
-// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
-var k3s_version = __webpack_require__(3126);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-cleanup.js
-
 
 
 
@@ -49337,10 +49251,7 @@ function failIfDown({ view, outcome, steps }, upgrade) {
 }
 async function rollBackUpgrade(run, upgrade, converge) {
     const host = run.view.facts().host(upgrade.host);
-    const wasWorking = run.view.start.facts.host(upgrade.host)?.isInService;
-    if (!wasWorking && (0,k3s_version/* isOlderThan */.UM)(upgrade.release, upgrade.before.version ?? ''))
-        return;
-    if (host && (0,roll_back/* isSafeToRollBack */.Xl)(host, upgrade))
+    if (host && (0,roll_back/* shouldRollBack */.el)(run.view.start.facts, host, upgrade))
         await rollBack(run, { hosts: [host.name], upgrade }, converge);
 }
 async function rollBackRoleChanges(run, formerAgents, converge) {
@@ -50413,10 +50324,6 @@ function explainRole(cluster, host) {
     if (source !== undefined || cluster.settings === null)
         return `${sentence}.`;
     const { forced, target } = (0,assign_roles/* assignRoles */.L)(cluster.hosts, cluster.settings);
-    if (forced.has(host.name)) {
-        const variable = fleet_variables/* PREFIX */.H3 + (host.role === 'server' ? 'server_pinned' : 'server_eligible');
-        return `${host.name} is ${(0,fleet/* withArticle */.vJ)(host.role)} because of ${variable}${at(host.sources.get(variable))}.`;
-    }
     const free = cluster.hosts.filter(({ name }) => !forced.has(name));
     const serverSlots = Math.max(0, target - [...forced.values()].filter((role) => role === 'server').length);
     return `${sentence}: the first ${serverSlots} of ${free.length} hosts without an explicit role are servers, and ${host.name} is number ${free.indexOf(host) + 1}.`;
@@ -51392,7 +51299,7 @@ async function withRepository(settings, io, work) {
 
 /***/ }),
 
-/***/ 63985:
+/***/ 26514:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -51419,8 +51326,30 @@ var manual = __webpack_require__(24604);
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/operations/command-properties.js
 var command_properties = __webpack_require__(79785);
-// EXTERNAL MODULE: ./lib/core/settings/deprecated-inputs.js
-var deprecated_inputs = __webpack_require__(11928);
+// EXTERNAL MODULE: ./lib/core/fleet/topology/intended-variable.js
+var intended_variable = __webpack_require__(97590);
+;// CONCATENATED MODULE: ./lib/core/settings/input-names.js
+
+
+
+
+function checkInputNames(names, read) {
+    const lettersOf = (name) => name.replace(/[-_]/g, '');
+    for (const name of names) {
+        if (read(name) === '' || option_names/* OPTION_NAMES */.TM.some((each) => each === name))
+            continue;
+        const intended = option_names/* OPTION_NAMES */.TM.find((each) => (0,intended_variable/* isOneTypo */.j)(lettersOf(name), lettersOf(each)));
+        const isInput = name.includes('-') || name === 'layout';
+        if (!isInput && (intended === undefined || read(intended) === read(name)))
+            continue;
+        const fix = intended
+            ? `Did you mean ${intended}?`
+            : `For the inputs, see ${(0,manual/* manualLink */.RV)('docs/reference/inputs.md')}.`;
+        const place = name.includes('-') ? '' : `, or as the variable INPUT_${name.toUpperCase()}`;
+        throw new errors/* UserError */.yo(`There is no input ${name}. The workflow sets it under "with"${place}. ${fix}`);
+    }
+}
+
 // EXTERNAL MODULE: ./lib/core/settings/secret-inputs.js
 var secret_inputs = __webpack_require__(38763);
 // EXTERNAL MODULE: ./lib/core/settings/settings.js + 1 modules
@@ -51513,10 +51442,9 @@ async function invoke(frontEnd) {
         docs: (0,manual/* messagesUrl */._j)(),
     });
     try {
+        checkInputNames(frontEnd.givenInputs ?? [], readInput);
         const settings = (0,settings_settings/* readSettings */.s)(readInput);
         (0,option_names/* setIgnoredChecks */.WN)(settings.ignorePreflight);
-        for (const notice of (0,deprecated_inputs/* deprecationNotices */.AS)(readInput, (0,github_logger/* isOnRunner */.qf)()))
-            logger.warning(notice);
         const event = (0,events/* readEvent */.j)(process.env, payload, settings);
         if (event.kind === 'nothing') {
             await (0,publish/* publishSkipped */.aA)(event.reason, destinations());
@@ -52211,12 +52139,14 @@ class Progress {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   h: () => (/* binding */ status)
 /* harmony export */ });
-/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32789);
-/* harmony import */ var _core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81042);
-/* harmony import */ var _engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10431);
-/* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79574);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91612);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32789);
+/* harmony import */ var _core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81042);
+/* harmony import */ var _engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(10431);
+/* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98821);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22574);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91612);
+
 
 
 
@@ -52225,7 +52155,7 @@ class Progress {
 
 function status(context, onAssessed) {
     const { inputs, fleets, io } = context;
-    return (0,_execution_clients_js__WEBPACK_IMPORTED_MODULE_3__/* .withClients */ .B)(context, async (access) => {
+    return (0,_execution_clients_js__WEBPACK_IMPORTED_MODULE_4__/* .withClients */ .B)(context, async (access) => {
         const clients = access.clients();
         const observedAt = new Date(clients.clock()).toISOString();
         const clusters = [];
@@ -52235,17 +52165,17 @@ function status(context, onAssessed) {
                 const assessment = await access.assess(input, probingClients);
                 onAssessed?.(assessment);
                 if (!input.preview)
-                    mayRestart.set(input.desired.cluster.name, (0,_core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_0__/* .listPossibleRestarts */ .O)((0,_engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_1__/* .factsOf */ .xS)(assessment).state));
+                    mayRestart.set(input.desired.cluster.name, (0,_core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_1__/* .listPossibleRestarts */ .O)((0,_engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_2__/* .factsOf */ .xS)(assessment).state));
                 return assessment;
             };
-            const reading = (0,_engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_2__/* .readStatus */ .r)(assess, clients);
+            const reading = (0,_engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_3__/* .readStatus */ .r)(assess, clients);
             const phase = `Observing ${input.desired.cluster.name}`;
             clusters.push(await io.during(phase, () => unlessCancelled(reading, io.signal)));
         }
         const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
         const { inventory, commit: head } = fleets.head;
         return {
-            ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_4__/* .createReport */ .LU)(context, []),
+            ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_5__/* .createReport */ .LU)(context, []),
             isFinished: true,
             mayRestart,
             status: { version: 1, healthy, observedAt, inventory, head, clusters },
@@ -52253,13 +52183,8 @@ function status(context, onAssessed) {
     });
 }
 function unlessCancelled(work, signal) {
-    return new Promise((resolve, reject) => {
-        const cancel = () => reject(new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo('The run was cancelled.'));
-        if (signal.aborted)
-            cancel();
-        signal.addEventListener('abort', cancel);
-        work.then(resolve, reject).finally(() => signal.removeEventListener('abort', cancel));
-    });
+    const cancelled = (0,node_util__WEBPACK_IMPORTED_MODULE_0__.aborted)(signal, work).then(() => Promise.reject(new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__/* .UserError */ .yo('The run was cancelled.')));
+    return Promise.race([cancelled, work]);
 }
 
 
@@ -52378,6 +52303,8 @@ async function relateHead(repository, head, commit) {
 
 // EXTERNAL MODULE: ./lib/adapters/github/earlier-runs.js
 var earlier_runs = __webpack_require__(86317);
+// EXTERNAL MODULE: ./lib/core/fleet/variables.js
+var variables = __webpack_require__(71185);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/origin.js
 var assess_origin = __webpack_require__(2328);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/assess/review.js
@@ -52385,9 +52312,17 @@ var assess_origin = __webpack_require__(2328);
 
 
 
+
 const hostIn = (cluster, name) => cluster.hosts.find((host) => host.name === name);
 const declaredRole = (cluster, host) => hostIn(cluster, host)?.role ?? 'nobody';
 const declaredAddress = (cluster, host) => hostIn(cluster, host)?.connection.host;
+function reviewNoChange(removedName, requirement) {
+    return {
+        includes: () => false,
+        reason: `No plan could show that, because the last applied commit has ${removedName}. To keep a host's role, set its ${variables/* PREFIX */.H3}node_role.`,
+        exemptsManualRuns: requirement?.isOnlyForMerges ?? true,
+    };
+}
 async function findReviewedChanges(input, record, { isOnlyForMerges, findPullRequest, listEarlierRuns }, { fleets, repository }) {
     const { cluster, hosts } = input.desired;
     const { commit: head, inventory } = fleets.head;
@@ -52546,9 +52481,12 @@ async function assess(declared, options, knownHosts) {
     const withdrawal = await findWithdrawal(input.desired, options.fleets, options.repository);
     const supersession = options.mayBeSuperseded ? await findSupersession(options.fleets) : undefined;
     const { reviewRequirement } = options;
-    const review = reviewRequirement
-        ? await findReviewedChanges(input, record, reviewRequirement, options)
-        : intent.review;
+    const applied = options.isPush && record !== null ? await options.fleets.at(record.commit) : null;
+    let { review } = intent;
+    if (applied?.removedName)
+        review = reviewNoChange(applied.removedName, reviewRequirement);
+    else if (reviewRequirement)
+        review = await findReviewedChanges(input, record, reviewRequirement, options);
     return {
         input,
         observed: { ...observed, leader },
@@ -52606,9 +52544,13 @@ async function findLeader(servers, { hosts }) {
 /* harmony export */   qP: () => (/* binding */ hasUncommittedEdit),
 /* harmony export */   rf: () => (/* binding */ applyRecordedHistory)
 /* harmony export */ });
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
-/* harmony import */ var _core_plan_inputs_former_hosts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(182);
-/* harmony import */ var _core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52394);
+/* harmony import */ var _core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
+/* harmony import */ var _core_plan_inputs_former_hosts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(182);
+/* harmony import */ var _core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52394);
+
+
 
 
 
@@ -52617,7 +52559,7 @@ async function applyRecordedHistory(declared, record, options) {
     return withHostsOfEarlierCommits(rebased, record, options);
 }
 async function withRecordedBase(declared, { commit, pending }, { repository, fleets, usesLastAppliedBase, intent }) {
-    const { inventory } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[intent.mode];
+    const { inventory } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode];
     if (inventory === 'applied')
         return inputForDrift(declared, pending?.latest ?? commit, fleets);
     if (!usesLastAppliedBase || (await repository.isAncestor(commit, intent.head)) !== 'yes')
@@ -52626,12 +52568,15 @@ async function withRecordedBase(declared, { commit, pending }, { repository, fle
         return inputForStatus(declared, commit, fleets);
     if (commit === declared.baseCommit)
         return declared;
+    const { removedName } = await fleets.at(commit);
+    if (removedName !== undefined && !declared.desired.cluster.isEnabled)
+        throw new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(`fleet-role cannot be turned off yet, because the last applied commit has ${removedName}. First apply a commit with ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez}: true.`);
     return readEditSince(commit, declared, fleets);
 }
 async function inputForDrift(declared, commit, fleets) {
     const applied = await fleets.at(commit);
     if (applied.fleet !== null)
-        return selectSameCluster(declared, (0,_core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_2__/* .planInputs */ .Zp)(applied.fleet, applied));
+        return selectSameCluster(declared, (0,_core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_3__/* .planInputs */ .Zp)(applied.fleet, applied));
     return withUnreadableNote(declared, `${applied.unreadable ?? ''} The hosts are compared with this commit instead.`);
 }
 async function inputForStatus(declared, commit, fleets) {
@@ -52649,17 +52594,17 @@ async function readEditSince(commit, declared, fleets, options = {}) {
     const validatedHead = applied.fleet === null ? fleets.head : await fleets.headSince(commit);
     const validated = validatedHead.clusters.find((cluster) => cluster.name === name);
     const clusters = fleets.head.clusters.map((cluster) => (cluster.name === name ? (validated ?? cluster) : cluster));
-    const inputs = (0,_core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_2__/* .planInputs */ .Zp)({ ...fleets.head, clusters }, (cluster) => (cluster === name ? applied : fleets.base), options);
+    const inputs = (0,_core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_3__/* .planInputs */ .Zp)({ ...fleets.head, clusters }, (cluster) => (cluster === name ? applied : fleets.base), options);
     return selectSameCluster(declared, inputs);
 }
 async function hasUncommittedEdit(declared, fleets) {
     const committed = await fleets.at(fleets.head.commit);
-    const { changes, desired } = selectSameCluster(declared, (0,_core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_2__/* .planInputs */ .Zp)(fleets.head, committed));
+    const { changes, desired } = selectSameCluster(declared, (0,_core_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_3__/* .planInputs */ .Zp)(fleets.head, committed));
     return !desired.cluster.valid || changes.some(({ kind }) => kind !== 'connection');
 }
 async function withHostsOfEarlierCommits(input, record, options) {
     const { fleets, usesLastAppliedBase, intent } = options;
-    const { includesFormerHosts, inventory } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[intent.mode];
+    const { includesFormerHosts, inventory } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode];
     if (!includesFormerHosts || (inventory === 'edit' && !usesLastAppliedBase))
         return input;
     let result = input;
@@ -52670,13 +52615,13 @@ async function withHostsOfEarlierCommits(input, record, options) {
             result = withUnreadableNote(result, `${unreadable ?? ''} If k3s still runs on ${hosts}, stop it by hand.`);
         }
         else {
-            result = (0,_core_plan_inputs_former_hosts_js__WEBPACK_IMPORTED_MODULE_1__/* .withFormerHosts */ .N)(result, fleets.head, { ...earlier, fleet });
+            result = (0,_core_plan_inputs_former_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .withFormerHosts */ .N)(result, fleets.head, { ...earlier, fleet });
         }
     }
     return result;
 }
 async function listEarlierCommits(input, { commit: applied, pending }, { repository, fleets, intent }) {
-    const isDriftCheck = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[intent.mode].inventory === 'applied';
+    const isDriftCheck = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode].inventory === 'applied';
     const desiredCommit = isDriftCheck ? (pending?.latest ?? applied) : intent.head;
     const previousCommit = isDriftCheck ? applied : fleets.base.commit;
     const unfinishedCommits = (pending?.commits ?? []).toReversed();
@@ -53240,6 +53185,7 @@ var wait = __webpack_require__(95070);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/observe/crash-loops.js
 
 
+
 const PROBATION = { attempts: 16, pauseSeconds: 5 };
 async function observeUntilStable(host, { hosts, sleep, signal, onWait }) {
     let observed;
@@ -53257,7 +53203,7 @@ function isOnProbation(observed) {
     const services = observed.kind === 'reached' ? (0,known/* valueOr */.dd)(observed.services, null) : null;
     return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;
 }
-async function withInstalledReleases({ cluster }, observed, hosts) {
+async function withInstalledReleases({ cluster }, observed, clients) {
     const inspected = new Map(observed);
     const inspect = async (host) => {
         const own = observed.get(host.name);
@@ -53265,12 +53211,12 @@ async function withInstalledReleases({ cluster }, observed, hosts) {
             return;
         const step = { action: 'restart-service', role: host.role, host: host.name, why: '' };
         const request = { step, versions: [], builds: false, progress() { } };
-        const { image, binary } = (0,known/* valueOr */.dd)(await hosts.inspectStart(host, request, null), null) ?? {};
+        const { image, binary } = (0,known/* valueOr */.dd)(await clients.hosts.inspectStart(host, request, null), null) ?? {};
         const version = image?.version ?? binary?.installed;
         if (version?.kind === 'known')
             inspected.set(host.name, { ...own, installedRelease: version.value });
     };
-    await Promise.all(cluster.hosts.map(inspect));
+    await (0,reconcile_clients/* hostLimit */.e)(clients).map(cluster.hosts, inspect);
     return inspected;
 }
 
@@ -53437,7 +53383,7 @@ async function observeOnce(desired, clients, history, reusedHosts, earlier) {
     servers = new Map([...servers].filter(([, { sshError }]) => sshError === undefined));
     servers = await withEtcdLeaders(serving, servers, clients.hosts);
     const withMembers = await (0,only_members/* detectOnlyMembers */.d)(contacted, { hosts, servers }, clients.hosts);
-    const inspectedHosts = await withInstalledReleases(desired, withMembers, clients.hosts);
+    const inspectedHosts = await withInstalledReleases(desired, withMembers, clients);
     const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
     const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints, certificateNames };
     return (0,join_urls_endpoints/* withJoinUrlProbes */.po)(desired, observed, clients);
@@ -54537,6 +54483,8 @@ function findInstalledRelease(host, starts, probes) {
 
 // EXTERNAL MODULE: ./lib/core/state/volumes.js
 var volumes = __webpack_require__(13890);
+// EXTERNAL MODULE: ./lib/core/text/sizes.js
+var sizes = __webpack_require__(81513);
 ;// CONCATENATED MODULE: ./lib/core/preflight/volumes.js
 
 
@@ -54609,8 +54557,8 @@ function checkSpace({ host: { name }, role }, copy) {
         return result('unknown', [name], `The local-path volumes on ${name} take too long to measure here.`, 'A dry run of its promotion measures them.');
     const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
     const needed = bytes + RESERVE_BYTES;
-    const evidence = `${name} has ${(0,hosts/* formatBytes */.z3)(freeBytes)} free, ` +
-        `and needs ${(0,hosts/* formatBytes */.z3)(needed)} to copy its local-path volumes and start the ${role}.`;
+    const evidence = `${name} has ${(0,sizes/* formatBytes */.z)(freeBytes)} free, ` +
+        `and needs ${(0,sizes/* formatBytes */.z)(needed)} to copy its local-path volumes and start the ${role}.`;
     const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
     const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
     if (freeBytes < needed)
@@ -54621,7 +54569,7 @@ function checkSpace({ host: { name }, role }, copy) {
         return result('warning', [name], `${evidence} A rollback would lack the space to copy them back.`, fix);
     if (bytes < LARGE_BYTES)
         return result('pass', [name], evidence);
-    return result('warning', [name], `${name} is down while ${(0,hosts/* formatBytes */.z3)(bytes)} of local-path volumes are copied. ` +
+    return result('warning', [name], `${name} is down while ${(0,sizes/* formatBytes */.z)(bytes)} of local-path volumes are copied. ` +
         `The originals stay in ${volumes/* RETIRED_STORAGE */.eE}.`, `To reclaim that space afterwards, run "${reclaimCommand}" there.`);
 }
 function checkLosses({ host, role, isRestart }, uses, { lostPaths, lostImages }) {

@@ -1,8 +1,8 @@
-export const id = 662;
-export const ids = [662];
+export const id = 310;
+export const ids = [310];
 export const modules = {
 
-/***/ 50662:
+/***/ 37310:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -596,10 +596,31 @@ async function selectionBlocks(project, others, edits) {
 
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/draft.js + 3 modules
 var inventory_editor_draft = __webpack_require__(38399);
-// EXTERNAL MODULE: external "node:crypto"
-var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
+// EXTERNAL MODULE: ./lib/adapters/github/hashes.js
+var hashes = __webpack_require__(61640);
+;// CONCATENATED MODULE: ./lib/workstation/init/workflow/digest-line.js
+
+const DIGEST_LINE = /^# .* Digest: (\w+)\n/;
+const USES = /(?<=- uses: )[\w./-]+@[\w./-]+(?: # v?\d[\d.]*)?$/gm;
+function pinsIn(text) {
+    return text.match(USES) ?? [];
+}
+function withDigestLine(text) {
+    return `# Written by "fleet-role init", which asks before it replaces your edits. Digest: ${digestOf(text)}\n${text}`;
+}
+function withoutDigestLine(text) {
+    return text.replace(DIGEST_LINE, '');
+}
+function matchesDigestLine(text) {
+    return DIGEST_LINE.exec(text)?.[1] === digestOf(withoutDigestLine(text));
+}
+function digestOf(text) {
+    const pins = pinsIn(text);
+    return (0,hashes/* shortHash */.B)(text.replace(USES, (uses) => uses.replace(/@.*/, `@${pins.indexOf(uses)}`)));
+}
+
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/runners.js
@@ -680,6 +701,7 @@ const DEFAULT_NAMES = namesFor(null);
 
 
 
+
 const WORKFLOW_PATH = DEFAULT_NAMES.path;
 const PASSWORD_SECRETS = {
     'vault-password': 'FLEET_VAULT_PASSWORD',
@@ -687,7 +709,6 @@ const PASSWORD_SECRETS = {
 };
 const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
 const PLANS_ONLY = 'This workflow only plans. After a merge, pull and run "fleet-role apply".';
-const USES = /(?<=- uses: )[\w./-]+@[\w./-]+(?: # v?\d[\d.]*)?$/gm;
 function renderWorkflow(spec, names = DEFAULT_NAMES) {
     const { network, branch, sshUser, comment } = spec;
     const expression = [branch, sshUser, ...Object.values(spec.inputs)].find((text) => text?.includes('${{'));
@@ -698,10 +719,6 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
     document.setIn(['on', 'push', 'paths'], spec.paths);
     if (comment)
         document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
-    if (spec.requiresReview === false) {
-        document.deleteIn(['jobs', 'hosts', 'permissions', 'pull-requests']);
-        document.deleteIn(['jobs', 'hosts', 'steps', 1, 'with', 'require-reviewed-plan']);
-    }
     fillNetworkStep(document, spec, names);
     fillJob(document, spec, names, {
         job: 'plan',
@@ -722,10 +739,11 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
         document.commentBefore = ` ${PLANS_ONLY}`;
     }
     const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
-    return text.replace(USES, (uses) => {
+    const pinned = text.replace(USES, (uses) => {
         const start = uses.startsWith('tailscale/') ? uses.replace(/@.*/, '@') : `${uses} #`;
         return spec.pins?.find((each) => each.startsWith(start)) ?? uses;
     });
+    return withDigestLine(pinned);
 }
 function renderNightly({ name }) {
     return (0,assets/* asset */.LY)('workstation/init/workflow/nightly.yml').replaceAll('fleet-role', name);
@@ -780,7 +798,6 @@ function fillJob(document, spec, names, jobSpec) {
 
 
 
-
 function chooseNames({ checkout, files, source }, overwrite, mistaken) {
     const ownNames = namesFor(source.path);
     if (checkout.read(ownNames.path) !== null)
@@ -793,45 +810,14 @@ function chooseNames({ checkout, files, source }, overwrite, mistaken) {
 function findServedInventory(checkout) {
     return readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').ownStep('with', 'inventory');
 }
-const DRIFT_ISSUE_LINES = /^ {4}permissions:\n(?: {6}.*\n){2} {6}issues: write\n|^ +drift-issue: true\n/gm;
-const FORM_LINES = /^ {2}workflow_dispatch:\n(?: {4}.*\n)+|^ {10}[\w-]+: \$\{\{.*\binputs\..*\n/gm;
-const RELEASED_FORMS = [
-    '1d9915c02c61f86f',
-    '37d640c860653f9f',
-    '20fedef8c3b53660',
-    'aa4ce1c3709e6846',
-    'd11dd164b07a34bf',
-];
-const FIRST_TAILSCALE_ACTION = 'tailscale/github-action@v4';
-function pinsIn(text) {
-    return text.match(USES)?.filter((uses) => uses !== FIRST_TAILSCALE_ACTION) ?? [];
-}
-function formDigest(text, { name }) {
-    const form = (text.match(FORM_LINES) ?? []).join('').replace(`'${name} `, `'${DEFAULT_NAMES.name} `);
-    return (0,external_node_crypto_.createHash)('sha256').update(form).digest('hex').slice(0, 16);
-}
-function isGenerated(text, spec, names) {
-    const generated = renderWorkflow({ ...spec, ...choicesIn(text), pins: pinsIn(text) }, names);
-    const withoutDriftIssue = generated.replace(DRIFT_ISSUE_LINES, '');
-    const withTag = (each) => each.replace(/tailscale\/github-action@.*/, FIRST_TAILSCALE_ACTION);
-    const withSchedule = (each) => each.replace(/^ {2}#.*\n {2}workflow_call:$/m, '  schedule:\n    - cron: "17 4 * * *"');
-    const candidates = [generated, withoutDriftIssue]
-        .flatMap((each) => [each, withTag(each)])
-        .flatMap((each) => [each, withSchedule(each)]);
-    if (!RELEASED_FORMS.includes(formDigest(text, names)))
-        return candidates.includes(text);
-    const withoutForm = (each) => each.replace(FORM_LINES, '');
-    return candidates.map(withoutForm).includes(withoutForm(text));
-}
-function withEarlierSelection(spec, text, project, names) {
+function isReplaceable(text, spec, names) {
     const { ownStep } = readJob(text, 'plan');
-    const inputs = Object.fromEntries(Object.keys(spec.inputs).map((name) => [name, ownStep('with', name)]));
-    const path = inputs.inventory;
-    const source = path ? ((0,inventory_paths/* inventoryAt */.oW)(project.files.entries, path) ?? { path, files: [path] }) : null;
-    if (source === null || Object.keys(inputs).some((name) => inputs[name] && !spec.inputs[name]))
-        return spec;
-    const earlier = { ...project, source, inputs: { ...project.inputs, playbookDir: inputs['playbook-dir'] || null } };
-    return { ...spec, inputs, paths: triggerPaths(earlier, names.path) };
+    if (Object.entries(spec.inputs).some(([name, value]) => !value && ownStep('with', name)))
+        return false;
+    if (matchesDigestLine(text))
+        return true;
+    const reproduced = renderWorkflow({ ...spec, ...choicesIn(text), pins: pinsIn(text) }, names);
+    return withoutDigestLine(text) === withoutDigestLine(reproduced);
 }
 function choicesIn(text) {
     const jobs = { plan: readJob(text, 'plan'), hosts: readJob(text, 'hosts') };
@@ -855,7 +841,6 @@ function choicesIn(text) {
         runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
         branch: hostsInput('branch'),
         sshUser: hostsInput('ssh-user') || null,
-        requiresReview: hostsInput('require-reviewed-plan') === 'merges',
         passwords: Object.keys(PASSWORD_SECRETS).filter((name) => hostsInput(name) !== '').sort(),
     };
     if (loginServer === undefined || loginServer.includes('${{'))
@@ -918,7 +903,7 @@ function listInitVariables({ inventory }, host) {
     const values = {
         [fleet_variables/* ENABLED */.ez]: true,
         [fleet_variables/* ROLLOUT */.Of]: true,
-        [collection_override/* COMPOSE_FILES */.Zz]: (0,collection_override/* composeFilesTemplate */.ct)(host),
+        [collection_override/* COMPOSE_FILES */.Zz]: (0,collection_override/* composeFilesTemplate */.ct)(),
         [collection_settings/* TLS_SANS */.Iv]: [collection_settings/* OWN_ADDRESS */.GO],
     };
     return [fleet_variables/* PINS */.$x, ...Object.keys(values)]
@@ -1007,10 +992,7 @@ function rejectStaleWorkflow({ checkout }, { inventory }) {
     throw new errors/* UserError */.yo(`${WORKFLOW_PATH} would still apply ${inventory}. Nothing was written. Move that file away, and run this init again.`);
 }
 
-// EXTERNAL MODULE: ./lib/core/fleet/deprecated.js
-var deprecated = __webpack_require__(69399);
 ;// CONCATENATED MODULE: ./lib/workstation/init/inventory/disabled-clusters.js
-
 
 function clustersLeftOff({ fleet: { clusters }, inventory }) {
     if (!clusters.some(({ isEnabled }) => isEnabled))
@@ -1020,8 +1002,7 @@ function clustersLeftOff({ fleet: { clusters }, inventory }) {
         .map(({ name }) => name);
 }
 function disablingVariables({ fleet, inventory }) {
-    const names = [fleet_variables/* ENABLED */.ez, deprecated/* DEPRECATED_NAMES */.dn.get(fleet_variables/* ENABLED */.ez) ?? fleet_variables/* ENABLED */.ez];
-    return fleet.clusters.flatMap(({ isEnabled, servers: [host = ''] }) => isEnabled ? [] : names.flatMap((name) => inventory.valuesOf(host, name).slice(0, 1)));
+    return fleet.clusters.flatMap(({ isEnabled, servers: [host = ''] }) => isEnabled ? [] : inventory.valuesOf(host, fleet_variables/* ENABLED */.ez).slice(0, 1));
 }
 
 // EXTERNAL MODULE: ./lib/core/fleet/inventory-search/export-warnings.js
@@ -1049,7 +1030,6 @@ async function refuseNewSecrets({ files, source, inventory, checkout }) {
 
 
 
-
 function chooseVariables(project, leftOut, endpoint) {
     const pins = proposePins(project.inventory, project.inputs, leftOut);
     if (pins.kind === 'impossible')
@@ -1059,9 +1039,8 @@ function chooseVariables(project, leftOut, endpoint) {
         variables[fleet_variables/* ENABLED */.ez] = true;
     if (pins.kind === 'proposed')
         variables[fleet_variables/* PINS */.$x] = pins.value;
-    const composeHost = (0,fleet_fleet/* allHosts */.FD)(project.fleet).find(lacksComposeFiles);
-    if (composeHost !== undefined)
-        variables[collection_override/* COMPOSE_FILES */.Zz] = (0,collection_override/* composeFilesTemplate */.ct)(composeHost);
+    if ((0,fleet_fleet/* allHosts */.FD)(project.fleet).some(lacksComposeFiles))
+        variables[collection_override/* COMPOSE_FILES */.Zz] = (0,collection_override/* composeFilesTemplate */.ct)();
     Object.assign(variables, rolloutVariables(project));
     if (endpoint !== null)
         variables[ENDPOINT] = endpoint;
@@ -1069,8 +1048,7 @@ function chooseVariables(project, leftOut, endpoint) {
 }
 function hasChosenWhatToEnable(project) {
     const { inventory, fleet } = project;
-    return ((0,deprecated/* usesDeprecatedController */.aA)(inventory) ||
-        clustersLeftOff(project).length > 0 ||
+    return (clustersLeftOff(project).length > 0 ||
         (0,fleet_fleet/* allHosts */.FD)(fleet).every(({ name }) => inventory.valuesOf(name, fleet_variables/* ENABLED */.ez).length > 0));
 }
 function rolloutVariables(project) {
@@ -2180,6 +2158,8 @@ function findEntries(name, files) {
     return outputs.join('\n').match(/(?<=^[ \t]*)[^#\s].*\S/gm) ?? [];
 }
 
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
 ;// CONCATENATED MODULE: ./lib/workstation/init/access/workflow-key.js
 
 const TYPE = 'ssh-ed25519';
@@ -2853,7 +2833,7 @@ function readChoices(options, { branch, sshUser }) {
     if (planRunner !== undefined)
         choices.planRunsOn = parseLabels('plan-runs-on', planRunner);
     if (action !== undefined)
-        Object.assign(choices, { action, requiresReview: true });
+        choices.action = action;
     if (network !== undefined)
         choices.network = network;
     if (comment !== undefined)
@@ -2910,7 +2890,6 @@ async function completeChoices(chosen, project, access, { settings, questions },
         },
         sshUser: access.sshUser,
         comment: chosen.comment ?? false,
-        requiresReview: chosen.requiresReview !== false || chosen.action === ownAction(),
         passwords,
         plansWithVault,
     };
@@ -2966,14 +2945,10 @@ async function draftWorkflow(session, github, project, names, given) {
     const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
     const choices = await completeChoices(chosen, project, access, session, github, names.path);
     const spec = { ...choices, pins: pinsIn(before ?? '') };
-    if (!spec.requiresReview)
-        (0,print/* say */.c)(`The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
-            `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`);
-    const edit = { path: names.path, before, after: renderWorkflow(spec, names) };
-    const isEdited = before !== null &&
-        before !== edit.after &&
-        !isGenerated(before, withEarlierSelection(spec, before, project, names), names);
-    if (isEdited && !options.overwrite) {
+    const rendered = renderWorkflow(spec, names);
+    const isCurrent = before !== null && withoutDigestLine(before) === withoutDigestLine(rendered);
+    const edit = { path: names.path, before, after: isCurrent ? before : rendered };
+    if (before !== null && !options.overwrite && !isReplaceable(before, spec, names)) {
         (0,print/* show */.W)((0,edit_diff/* editBlocks */.D)(edit, (lines) => (0,plain_secrets/* withoutPlainSecrets */.o)(lines, (0,unpublished/* linesOf */.Dx)(edit.after))));
         if (!(await questions?.confirm(`Replace your ${names.path}?`, false))) {
             (0,print/* say */.c)(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);

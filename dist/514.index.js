@@ -9816,7 +9816,7 @@ function missingGroup(inventory, name, input) {
     const cluster = input === 'cluster-groups' ? name : DEFAULT_CLUSTER_NAME;
     return { ...notFound(cluster, 'no-such-group', message, locationOf(inventory, 'all')), isCertain: false };
 }
-function describeRoles(servers, agents = [0, '']) {
+function describeRoles(servers, agents) {
     const describe = (role, [hosts, reason]) => hosts === 0 ? `no ${role}s` : `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(hosts, role)} ${reason}`;
     return `Found ${describe('server', servers)}, and ${describe('agent', agents)}.`;
 }

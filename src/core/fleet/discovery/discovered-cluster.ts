@@ -85,7 +85,7 @@ export function missingGroup(inventory: Inventory, name: string, input: OptionNa
 type RoleCount = readonly [hosts: number, reason: string];
 
 /** Such as `Found 3 servers in the group master, and 2 agents in the group node.` */
-export function describeRoles(servers: RoleCount, agents: RoleCount = [0, '']): string {
+export function describeRoles(servers: RoleCount, agents: RoleCount): string {
   const describe = (role: string, [hosts, reason]: RoleCount): string =>
     hosts === 0 ? `no ${role}s` : `${count(hosts, role)} ${reason}`;
   return `Found ${describe('server', servers)}, and ${describe('agent', agents)}.`;

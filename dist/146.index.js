@@ -13,8 +13,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/core/report/formats/plan-json.js
 var plan_json = __webpack_require__(87049);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/invoke.js + 2 modules
-var invoke = __webpack_require__(26514);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/invoke.js + 1 modules
+var invoke = __webpack_require__(63985);
 // EXTERNAL MODULE: ./lib/workstation/terminal/output.js + 1 modules
 var output = __webpack_require__(84474);
 // EXTERNAL MODULE: external "node:child_process"

@@ -296,12 +296,16 @@ var command_properties = __webpack_require__(79785);
 var quoting = __webpack_require__(19692);
 // EXTERNAL MODULE: ./lib/cli/completion/script.js
 var script = __webpack_require__(12890);
+// EXTERNAL MODULE: ./lib/core/settings/input-names.js
+var input_names = __webpack_require__(46348);
 ;// CONCATENATED MODULE: ./lib/cli/hints.js
+
 
 function hintFor(word) {
     const apply = 'commit, and run "fleet-role apply"';
     const hints = [
         [/^--limit$/, 'A cluster is always planned as a whole. Use --cluster-groups to select clusters.'],
+        [/^--layout$/, (0,input_names/* adviseOnLayout */.q)()],
         [/^--check$/, 'Use --dry-run.'],
         [/^--auto-approve$/, 'Use --yes.'],
         [/^--private-key$/, 'Use --ssh-private-key.'],
@@ -562,7 +566,7 @@ async function parseAndRun(args, logger) {
     const usesShortOption = args.some((arg) => arg.startsWith('-i'));
     const given = givenOptions(options, usesShortOption);
     (0,option_names/* setFrontEnd */.Rl)('cli', given.forCommand);
-    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(633), __webpack_require__.e(514), __webpack_require__.e(146)]).then(__webpack_require__.bind(__webpack_require__, 51146));
+    const { runCommand } = await Promise.all(/* import() */[__webpack_require__.e(260), __webpack_require__.e(288), __webpack_require__.e(814), __webpack_require__.e(633), __webpack_require__.e(985), __webpack_require__.e(146)]).then(__webpack_require__.bind(__webpack_require__, 51146));
     return runCommand(options, given, usesShortOption, logger);
 }
 
@@ -1117,6 +1121,67 @@ function assignRoles(hosts, settings) {
     const mayBootstrap = (host) => roles.get(host.name) === 'server' && host.serverUrl === null && host.declaredBootstrap !== false;
     const bootstrap = hosts.find((host) => host.declaredBootstrap === true) ?? hosts.find(mayBootstrap) ?? null;
     return { roles, bootstrap, forced, target };
+}
+
+
+/***/ }),
+
+/***/ 97590:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   I: () => (/* binding */ intendedVariable),
+/* harmony export */   j: () => (/* binding */ isOneTypo)
+/* harmony export */ });
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
+
+const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
+const ABBREVIATIONS = {
+    role: 'node_role',
+    eligible: 'voter_eligible',
+    pinned: 'voter_pinned',
+};
+function intendedVariable(name) {
+    if ((0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(name))
+        return null;
+    const lowerCase = name.toLowerCase();
+    if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && (0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(lowerCase))
+        return lowerCase;
+    return completeMissingWord(name) ?? correctOneTypo(name);
+}
+function completeMissingWord(name) {
+    if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name))
+        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + name;
+    if (/^(?:fleet[_-]?role[_-](?:enabled|controller)|github_runner_controller)$/.test(name))
+        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez;
+    if (!name.startsWith('github_runner_'))
+        return null;
+    const written = name.replace(/^github_runner_(?:cluster_)?/, '');
+    const short = ABBREVIATIONS[written] ?? written;
+    return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .COLLECTION_VARIABLES */ .VP.includes(short) ? _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + short : null;
+}
+function correctOneTypo(name) {
+    const firstWord = (text) => text.slice(0, text.indexOf('_'));
+    const isIntended = (known) => {
+        if (!PREFIXED.test(known) && firstWord(known) !== firstWord(name))
+            return false;
+        if (name === `${known}s` && !name.startsWith('github_runner_'))
+            return false;
+        return isOneTypo(name, known);
+    };
+    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .KNOWN_VARIABLES */ .MA].find(isIntended) ?? null;
+}
+function isOneTypo(written, intended) {
+    let start = 0;
+    while (start < written.length && written[start] === intended[start])
+        start++;
+    let end = 0;
+    const limit = Math.min(written.length, intended.length) - start;
+    while (end < limit && written.at(-1 - end) === intended.at(-1 - end))
+        end++;
+    const left = written.slice(start, written.length - end);
+    const right = intended.slice(start, intended.length - end);
+    return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
 }
 
 
@@ -1934,6 +1999,46 @@ function listDirections({ formUrl, fileUrl }, text, linksForm) {
         lines.push({ code: null, text: how, url: fileUrl });
     }
     return lines;
+}
+
+
+/***/ }),
+
+/***/ 46348:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   q: () => (/* binding */ adviseOnLayout),
+/* harmony export */   z: () => (/* binding */ checkInputNames)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_topology_intended_variable_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97590);
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32789);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
+
+
+
+
+function checkInputNames(names, read) {
+    const lettersOf = (name) => name.replace(/[-_]/g, '');
+    const errors = names.flatMap((name) => {
+        if (read(name) === '' || _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .OPTION_NAMES */ .TM.some((each) => each === name))
+            return [];
+        const cause = `There is no input ${name}.`;
+        if (name === 'layout')
+            return `${cause} ${adviseOnLayout()}`;
+        const intended = _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .OPTION_NAMES */ .TM.find((each) => (0,_core_fleet_topology_intended_variable_js__WEBPACK_IMPORTED_MODULE_0__/* .isOneTypo */ .j)(lettersOf(name), lettersOf(each)));
+        if (name.includes('-'))
+            return `${cause} ${intended ? `Did you mean ${intended}?` : `See ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/reference/inputs.md')}.`}`;
+        if (intended === undefined || read(intended) === read(name))
+            return [];
+        return `${cause} Did you mean ${intended}? If INPUT_${name.toUpperCase()} is a variable of your job, rename it.`;
+    });
+    if (errors.length > 0)
+        throw new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_3__/* .UserError */ .yo(errors.join(' '));
+}
+function adviseOnLayout() {
+    return `To keep the roles, replace the value groups with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('server-groups')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('agent-groups')}, or ordered with the variable github_runner_cluster_group. Remove the value auto.`;
 }
 
 

@@ -27,7 +27,7 @@ async function runAction() {
     (0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .setManualRoot */ .Zk)((0,_adapters_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .actionFilesUrl */ .JJ)(process.env) ?? (0,_adapters_github_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseFilesUrl */ .AA)() ?? '');
     (0,_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_3__/* .setWorkflow */ .yX)(readWorkflow());
     const secretFiles = [];
-    const { invoke } = await Promise.all(/* import() */[__webpack_require__.e(288), __webpack_require__.e(633), __webpack_require__.e(514)]).then(__webpack_require__.bind(__webpack_require__, 26514));
+    const { invoke } = await Promise.all(/* import() */[__webpack_require__.e(288), __webpack_require__.e(633), __webpack_require__.e(985)]).then(__webpack_require__.bind(__webpack_require__, 63985));
     return invoke({
         readInput: _actions_core__WEBPACK_IMPORTED_MODULE_0__.getInput,
         givenInputs: Object.keys(process.env).flatMap((name) => /^INPUT_(.+)/.exec(name)?.[1]?.toLowerCase() ?? []),

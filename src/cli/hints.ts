@@ -2,12 +2,14 @@
 // the closest spelling instead, which misleads: `demo` for `demote`, and `uncordon` for `cordon`.
 
 import { manualLink } from '#core/messages/manual.js';
+import { adviseOnLayout } from '#core/settings/input-names.js';
 
 /** What to do instead of this unknown command or option; null if it is not a known guess. */
 export function hintFor(word: string): string | null {
   const apply = 'commit, and run "fleet-role apply"';
   const hints: readonly (readonly [guess: RegExp, hint: string])[] = [
     [/^--limit$/, 'A cluster is always planned as a whole. Use --cluster-groups to select clusters.'],
+    [/^--layout$/, adviseOnLayout()],
     [/^--check$/, 'Use --dry-run.'],
     [/^--auto-approve$/, 'Use --yes.'],
     [/^--private-key$/, 'Use --ssh-private-key.'],

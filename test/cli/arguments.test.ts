@@ -22,6 +22,10 @@ test.each([
   ['plan --inventroy x', "Unknown option '--inventroy'. Did you mean --inventory?"],
   ['--inventroy x', "Unknown option '--inventroy'. Did you mean --inventory?"],
   ['plan --vault-pasword=secret', "Unknown option '--vault-pasword'. Did you mean --vault-password?"],
+  [
+    'plan --layout groups',
+    "Unknown option '--layout'. To keep the roles, replace the value groups with server-groups and agent-groups, or ordered with the variable github_runner_cluster_group. Remove the value auto.",
+  ],
   ['apply --check', "Unknown option '--check'. Use --dry-run."],
   ['apply --token --dry-run', 'The option --token requires a value.'],
   ['apply --yes=false', 'The option --yes does not accept the value "false". Omit the value.'],

@@ -4,7 +4,7 @@
 import { isOneTypo } from '#core/fleet/topology/intended-variable.js';
 import { UserError } from '#core/messages/errors.js';
 import { manualLink } from '#core/messages/manual.js';
-import { OPTION_NAMES } from '#core/messages/option-names.js';
+import { bareOption, OPTION_NAMES } from '#core/messages/option-names.js';
 
 /**
  * Rejects a name that is no input and is unlikely to be a job's own variable: it has a hyphen, which a shell could not
@@ -13,16 +13,20 @@ import { OPTION_NAMES } from '#core/messages/option-names.js';
  */
 export function checkInputNames(names: readonly string[], read: (name: string) => string): void {
   const lettersOf = (name: string): string => name.replace(/[-_]/g, '');
-  for (const name of names) {
-    if (read(name) === '' || OPTION_NAMES.some((each) => each === name)) continue;
+  const errors = names.flatMap((name) => {
+    if (read(name) === '' || OPTION_NAMES.some((each) => each === name)) return [];
+    const cause = `There is no input ${name}.`;
+    if (name === 'layout') return `${cause} ${adviseOnLayout()}`;
     const intended = OPTION_NAMES.find((each) => isOneTypo(lettersOf(name), lettersOf(each)));
-    // A workflow with the removed input `layout` could get other roles without it.
-    const isInput = name.includes('-') || name === 'layout';
-    if (!isInput && (intended === undefined || read(intended) === read(name))) continue;
-    const fix = intended
-      ? `Did you mean ${intended}?`
-      : `For the inputs, see ${manualLink('docs/reference/inputs.md')}.`;
-    const place = name.includes('-') ? '' : `, or as the variable INPUT_${name.toUpperCase()}`;
-    throw new UserError(`There is no input ${name}. The workflow sets it under "with"${place}. ${fix}`);
-  }
+    if (name.includes('-'))
+      return `${cause} ${intended ? `Did you mean ${intended}?` : `See ${manualLink('docs/reference/inputs.md')}.`}`;
+    if (intended === undefined || read(intended) === read(name)) return [];
+    return `${cause} Did you mean ${intended}? If INPUT_${name.toUpperCase()} is a variable of your job, rename it.`;
+  });
+  if (errors.length > 0) throw new UserError(errors.join(' '));
+}
+
+/** The removed input `layout` chose how the inventory assigns roles, so merely deleting it could change them. */
+export function adviseOnLayout(): string {
+  return `To keep the roles, replace the value groups with ${bareOption('server-groups')} and ${bareOption('agent-groups')}, or ordered with the variable github_runner_cluster_group. Remove the value auto.`;
 }

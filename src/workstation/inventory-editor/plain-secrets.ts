@@ -13,6 +13,7 @@ const PUBLISHABLE = new RegExp(
     /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, // A public key, and its comment.
     /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/,
     /_k3s_sha256["']?[:=] *["']?[\da-f]{64}/, // The checksum that an inventory pins for the k3s binary.
+    /(?<=^# .*\. )Digest: [\da-f]{16}$/, // The first line of a workflow that init writes.
   ),
   'gm',
 );

@@ -14,11 +14,15 @@ test.each([
   ['agent-group', 'agent-groups'],
   ['hosts', 'host'],
 ])('%s is rejected in favour of %s', (name, intended) => {
-  expect(check({ [name]: 'true', 'dry-run': 'false' })).toThrow(new RegExp(`no input ${name}\\..* ${intended}\\?$`));
+  expect(check({ [name]: 'true', 'dry-run': 'false' })).toThrow(`no input ${name}. Did you mean ${intended}?`);
 });
 
-test.each(['layout', 'install-guards', 'server-hosts'])('%s is rejected with a link to the inputs', (name) => {
+test.each(['install-guards', 'server-hosts'])('%s is rejected with a link to the inputs', (name) => {
   expect(check({ [name]: 'auto' })).toThrow(new RegExp(`no input ${name}\\..*inputs.md`));
+});
+
+test('every wrong name is reported at once, and layout with its replacements', () => {
+  expect(check({ layout: 'groups', dry_run: 'true' })).toThrow(/layout\..* server-groups .*_group\..* dry_run\./);
 });
 
 test('the underscore form of every input names that input', () => {

@@ -13,11 +13,18 @@ test.each([
   ['runtime', 'native', 'node_mode'],
   ['data_dir', '/srv/a', 'k3s_server_location'],
 ])('the variable %s is an error, also if its replacement refers to it', (name, value, current) => {
-  const problem = { code: 'misspelt-variable', message: expect.stringContaining(`${current},`), line: 2 };
+  const problem = { code: 'misspelt-variable', message: expect.stringContaining(`${current}.`), line: 2 };
   expect(clusterWith({ [name]: value })?.problems).toMatchObject([problem]);
   expect(clusterWith({ [name]: value, [current]: `{{ ${PREFIX}${name} }}` })?.problems).toContainEqual(
     expect.objectContaining(problem),
   );
+});
+
+test('the former switch is an error in the template that lists the override', () => {
+  const template = `{{ ['docker-compose.fleet-role.yml'] if ${PREFIX}controller | default(false) | bool else [] }}`;
+  expect(clusterWith({ fleet_role_enabled: true, compose_files: template })?.problems).toMatchObject([
+    { code: 'misspelt-variable', message: expect.stringContaining('Rename it to fleet_role_enabled.'), line: 3 },
+  ]);
 });
 
 test.each(['auto', 'colima', 'docker_desktop', 'other'])("the collection's runtime may be %s", (runtime) => {
@@ -29,7 +36,7 @@ test('a mistyped input fails a merge before any host is contacted', async () => 
   await on.propose('move', () => session.run('move mini3 mini4'));
   const before = session.state;
   const { log } = await on.merge('move', 'merge', { inputs: { dry_run: 'true' } });
-  expect(log).toMatch(/no input dry_run\..* Did you mean dry-run\?/);
+  expect(log).toContain('There is no input dry_run. Did you mean dry-run?');
   expect(session.state).toBe(before);
 });
 

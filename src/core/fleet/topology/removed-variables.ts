@@ -3,6 +3,7 @@
 
 import type { Problem } from '#core/messages/problem.js';
 import type { Fleet } from '../fleet.js';
+import { COMPOSE_FILES } from '../tools/collection-override.js';
 import { ENABLED, PREFIX } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 
@@ -16,13 +17,16 @@ const REPLACEMENTS: readonly (readonly [removed: string, current: string])[] = [
   [RUNTIME, `${PREFIX}node_mode`],
 ];
 
-export function removedVariables({ name, read: { reader } }: DeclaredHost): readonly Problem[] {
+export function removedVariables({ name, sources, read: { reader } }: DeclaredHost): readonly Problem[] {
+  // The template that lists the Compose override may still test the former switch, which would drop the guards.
+  const inTemplate = sources.get(COMPOSE_FILES)?.value.match(/\w+/g) ?? [];
   return REPLACEMENTS.flatMap(([removed, current]): readonly Problem[] => {
-    if (!reader.isSet(removed)) return [];
+    if (!reader.isSet(removed) && !inTemplate.some((word) => word === removed)) return [];
     // With any other value, such as `colima`, this is the collection's own variable for a Mac's container engine.
     if (removed === RUNTIME && !/^(?:compose|native)$/i.test(reader.textIfKnown(removed) ?? '')) return [];
-    const message = `fleet-role no longer reads ${removed}. Rename it to ${current}, also in any template that uses it.`;
-    return [{ code: 'misspelt-variable', message, ...reader.location(removed), hosts: [name], removedName: removed }];
+    const location = reader.location(reader.nameOf(removed, COMPOSE_FILES));
+    const message = `fleet-role no longer reads ${removed}. Rename it to ${current}.`;
+    return [{ code: 'misspelt-variable', message, ...location, hosts: [name], removedName: removed }];
   });
 }
 

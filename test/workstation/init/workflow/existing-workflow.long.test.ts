@@ -32,7 +32,7 @@ test("an unedited workflow from another template is updated, and keeps a bot's v
   const current = withNewVersions(read());
   write(withNewVersions(fromOtherTemplate(read())));
   expect(read()).not.toContain('abandon');
-  await session.run(INIT);
+  expect(await session.run(INIT)).not.toContain('a secret, not shown');
   expect(read()).toBe(current);
 });
 

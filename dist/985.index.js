@@ -1,5 +1,5 @@
-export const id = 514;
-export const ids = [514];
+export const id = 985;
+export const ids = [985];
 export const modules = {
 
 /***/ 27447:
@@ -13455,67 +13455,6 @@ function mergeLists(lists) {
 
 /***/ }),
 
-/***/ 97590:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: () => (/* binding */ intendedVariable),
-/* harmony export */   j: () => (/* binding */ isOneTypo)
-/* harmony export */ });
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
-
-const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
-const ABBREVIATIONS = {
-    role: 'node_role',
-    eligible: 'voter_eligible',
-    pinned: 'voter_pinned',
-};
-function intendedVariable(name) {
-    if ((0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(name))
-        return null;
-    const lowerCase = name.toLowerCase();
-    if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && (0,_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .isKnownVariable */ .m)(lowerCase))
-        return lowerCase;
-    return completeMissingWord(name) ?? correctOneTypo(name);
-}
-function completeMissingWord(name) {
-    if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name))
-        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + name;
-    if (/^(?:fleet[_-]?role[_-](?:enabled|controller)|github_runner_controller)$/.test(name))
-        return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez;
-    if (!name.startsWith('github_runner_'))
-        return null;
-    const written = name.replace(/^github_runner_(?:cluster_)?/, '');
-    const short = ABBREVIATIONS[written] ?? written;
-    return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .COLLECTION_VARIABLES */ .VP.includes(short) ? _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3 + short : null;
-}
-function correctOneTypo(name) {
-    const firstWord = (text) => text.slice(0, text.indexOf('_'));
-    const isIntended = (known) => {
-        if (!PREFIXED.test(known) && firstWord(known) !== firstWord(name))
-            return false;
-        if (name === `${known}s` && !name.startsWith('github_runner_'))
-            return false;
-        return isOneTypo(name, known);
-    };
-    return [..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .KNOWN_VARIABLES */ .MA].find(isIntended) ?? null;
-}
-function isOneTypo(written, intended) {
-    let start = 0;
-    while (start < written.length && written[start] === intended[start])
-        start++;
-    let end = 0;
-    const limit = Math.min(written.length, intended.length) - start;
-    while (end < limit && written.at(-1 - end) === intended.at(-1 - end))
-        end++;
-    const left = written.slice(start, written.length - end);
-    const right = intended.slice(start, intended.length - end);
-    return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
-}
-
-
-/***/ }),
-
 /***/ 74695:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -13583,24 +13522,28 @@ function textOf({ reader }, short) {
 /* harmony export */   h: () => (/* binding */ findRemovedName),
 /* harmony export */   w: () => (/* binding */ removedVariables)
 /* harmony export */ });
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
+/* harmony import */ var _tools_collection_override_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(85019);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71185);
 
-const RUNTIME = `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}runtime`;
+
+const RUNTIME = `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}runtime`;
 const REPLACEMENTS = [
-    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}controller`, _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLED */ .ez],
-    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}server_eligible`, `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}voter_eligible`],
-    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}server_pinned`, `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}voter_pinned`],
-    [`${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}data_dir`, 'k3s_server_location'],
-    [RUNTIME, `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}node_mode`],
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}controller`, _variables_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLED */ .ez],
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}server_eligible`, `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}voter_eligible`],
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}server_pinned`, `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}voter_pinned`],
+    [`${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}data_dir`, 'k3s_server_location'],
+    [RUNTIME, `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}node_mode`],
 ];
-function removedVariables({ name, read: { reader } }) {
+function removedVariables({ name, sources, read: { reader } }) {
+    const inTemplate = sources.get(_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_0__/* .COMPOSE_FILES */ .Zz)?.value.match(/\w+/g) ?? [];
     return REPLACEMENTS.flatMap(([removed, current]) => {
-        if (!reader.isSet(removed))
+        if (!reader.isSet(removed) && !inTemplate.some((word) => word === removed))
             return [];
         if (removed === RUNTIME && !/^(?:compose|native)$/i.test(reader.textIfKnown(removed) ?? ''))
             return [];
-        const message = `fleet-role no longer reads ${removed}. Rename it to ${current}, also in any template that uses it.`;
-        return [{ code: 'misspelt-variable', message, ...reader.location(removed), hosts: [name], removedName: removed }];
+        const location = reader.location(reader.nameOf(removed, _tools_collection_override_js__WEBPACK_IMPORTED_MODULE_0__/* .COMPOSE_FILES */ .Zz));
+        const message = `fleet-role no longer reads ${removed}. Rename it to ${current}.`;
+        return [{ code: 'misspelt-variable', message, ...location, hosts: [name], removedName: removed }];
     });
 }
 function findRemovedName({ clusters }) {
@@ -51299,7 +51242,7 @@ async function withRepository(settings, io, work) {
 
 /***/ }),
 
-/***/ 26514:
+/***/ 63985:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -51326,30 +51269,8 @@ var manual = __webpack_require__(24604);
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/operations/command-properties.js
 var command_properties = __webpack_require__(79785);
-// EXTERNAL MODULE: ./lib/core/fleet/topology/intended-variable.js
-var intended_variable = __webpack_require__(97590);
-;// CONCATENATED MODULE: ./lib/core/settings/input-names.js
-
-
-
-
-function checkInputNames(names, read) {
-    const lettersOf = (name) => name.replace(/[-_]/g, '');
-    for (const name of names) {
-        if (read(name) === '' || option_names/* OPTION_NAMES */.TM.some((each) => each === name))
-            continue;
-        const intended = option_names/* OPTION_NAMES */.TM.find((each) => (0,intended_variable/* isOneTypo */.j)(lettersOf(name), lettersOf(each)));
-        const isInput = name.includes('-') || name === 'layout';
-        if (!isInput && (intended === undefined || read(intended) === read(name)))
-            continue;
-        const fix = intended
-            ? `Did you mean ${intended}?`
-            : `For the inputs, see ${(0,manual/* manualLink */.RV)('docs/reference/inputs.md')}.`;
-        const place = name.includes('-') ? '' : `, or as the variable INPUT_${name.toUpperCase()}`;
-        throw new errors/* UserError */.yo(`There is no input ${name}. The workflow sets it under "with"${place}. ${fix}`);
-    }
-}
-
+// EXTERNAL MODULE: ./lib/core/settings/input-names.js
+var input_names = __webpack_require__(46348);
 // EXTERNAL MODULE: ./lib/core/settings/secret-inputs.js
 var secret_inputs = __webpack_require__(38763);
 // EXTERNAL MODULE: ./lib/core/settings/settings.js + 1 modules
@@ -51442,7 +51363,7 @@ async function invoke(frontEnd) {
         docs: (0,manual/* messagesUrl */._j)(),
     });
     try {
-        checkInputNames(frontEnd.givenInputs ?? [], readInput);
+        (0,input_names/* checkInputNames */.z)(frontEnd.givenInputs ?? [], readInput);
         const settings = (0,settings_settings/* readSettings */.s)(readInput);
         (0,option_names/* setIgnoredChecks */.WN)(settings.ignorePreflight);
         const event = (0,events/* readEvent */.j)(process.env, payload, settings);

@@ -52402,7 +52402,8 @@ async function assess(declared, options, knownHosts) {
     const withdrawal = await findWithdrawal(input.desired, options.fleets, options.repository);
     const supersession = options.mayBeSuperseded ? await findSupersession(options.fleets) : undefined;
     const { reviewRequirement } = options;
-    const applied = options.isPush && record !== null ? await options.fleets.at(record.commit) : null;
+    const isPushedEdit = options.isPush && ancestry.relation === 'forward';
+    const applied = isPushedEdit && record !== null ? await options.fleets.at(record.commit) : null;
     let { review } = intent;
     if (applied?.removedName)
         review = reviewNoChange(applied.removedName, reviewRequirement);

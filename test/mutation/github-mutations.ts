@@ -5,7 +5,23 @@ const recordTest = (name: string) => ({
   name,
 });
 
+const namesTest = (name: string) => ({ file: 'test/engine/commands/removed-names.long.test.ts', name });
+
 const REVIEW: readonly Mutation[] = [
+  {
+    name: 'inputs: a mistyped dry-run is ignored',
+    file: 'src/engine/commands/invocation/invoke.ts',
+    from: 'frontEnd.givenInputs ?? []',
+    to: '[]',
+    test: namesTest('a mistyped input fails a merge'),
+  },
+  {
+    name: 'review: a push that renames a removed variable changes roles',
+    file: 'src/engine/reconcile/assess/assess.ts',
+    from: 'if (applied?.removedName)',
+    to: 'if (false)',
+    test: namesTest('a direct push of the new name'),
+  },
   {
     name: 'review: an expired check run counts as an apply that has not failed',
     file: 'src/engine/reconcile/assess/review.ts',
@@ -51,6 +67,13 @@ const REVIEW: readonly Mutation[] = [
 ];
 
 const SETUP: readonly Mutation[] = [
+  {
+    name: 'init: any digest counts as that of an unedited workflow',
+    file: 'src/workstation/init/workflow/digest-line.ts',
+    from: '?.[1] === digestOf(withoutDigestLine(text))',
+    to: ' !== null',
+    test: { file: 'test/workstation/init/workflow/existing-workflow.long.test.ts', name: 'an edit of a comment' },
+  },
   {
     name: 'init: a secret is replaced without a question',
     file: 'src/workstation/init/access/grant-access.ts',

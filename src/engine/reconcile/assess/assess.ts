@@ -107,7 +107,8 @@ export async function assess(
   const withdrawal = await findWithdrawal(input.desired, options.fleets, options.repository);
   const supersession = options.mayBeSuperseded ? await findSupersession(options.fleets) : undefined;
   const { reviewRequirement } = options;
-  const applied = options.isPush && record !== null ? await options.fleets.at(record.commit) : null;
+  const isPushedEdit = options.isPush && ancestry.relation === 'forward';
+  const applied = isPushedEdit && record !== null ? await options.fleets.at(record.commit) : null;
   let { review } = intent;
   if (applied?.removedName) review = reviewNoChange(applied.removedName, reviewRequirement);
   else if (reviewRequirement) review = await findReviewedChanges(input, record, reviewRequirement, options);

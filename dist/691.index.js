@@ -2024,7 +2024,7 @@ function checkInputNames(names, read) {
     const errors = names.flatMap((name) => {
         if (read(name) === '' || _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .OPTION_NAMES */ .TM.some((each) => each === name))
             return [];
-        const cause = `There is no input ${name}.`;
+        const cause = `There is no ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNoun */ .Ev)()} ${name}.`;
         if (name === 'layout')
             return `${cause} ${adviseOnLayout()}`;
         const intended = _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .OPTION_NAMES */ .TM.find((each) => (0,_core_fleet_topology_intended_variable_js__WEBPACK_IMPORTED_MODULE_0__/* .isOneTypo */ .j)(lettersOf(name), lettersOf(each)));

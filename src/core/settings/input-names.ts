@@ -4,7 +4,7 @@
 import { isOneTypo } from '#core/fleet/topology/intended-variable.js';
 import { UserError } from '#core/messages/errors.js';
 import { manualLink } from '#core/messages/manual.js';
-import { bareOption, OPTION_NAMES } from '#core/messages/option-names.js';
+import { bareOption, OPTION_NAMES, optionNoun } from '#core/messages/option-names.js';
 
 /**
  * Rejects a name that is no input and is unlikely to be a job's own variable: it has a hyphen, which a shell could not
@@ -15,7 +15,7 @@ export function checkInputNames(names: readonly string[], read: (name: string) =
   const lettersOf = (name: string): string => name.replace(/[-_]/g, '');
   const errors = names.flatMap((name) => {
     if (read(name) === '' || OPTION_NAMES.some((each) => each === name)) return [];
-    const cause = `There is no input ${name}.`;
+    const cause = `There is no ${optionNoun()} ${name}.`;
     if (name === 'layout') return `${cause} ${adviseOnLayout()}`;
     const intended = OPTION_NAMES.find((each) => isOneTypo(lettersOf(name), lettersOf(each)));
     if (name.includes('-'))

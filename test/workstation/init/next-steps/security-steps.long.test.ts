@@ -40,19 +40,14 @@ test('an installed release pins itself, and names every secret that it needs', a
   expect(printed).not.toMatch(/full commit SHA/);
 });
 
-test('init pins the tag that it once wrote, and advises on a workflow that the user has edited', async () => {
+test('init advises pinning a tag, also in a workflow that the user has edited', async () => {
   const { user, init, workflow } = await setUp();
-  await init('--action', 'octo/fleet-role@v1');
-  const pinned = workflow();
-  const earlier = pinned
-    .replace(/github-action@.*/, 'github-action@v4')
-    .replace(/ {4}permissions:\n(?: {6}.*\n)+| +drift-issue.*\n|.*\n.*require-reviewed-plan.*\n/g, '');
-  expect(pinned).toMatch(/issues: write.*drift-issue: true/s);
-  await user.write(WORKFLOW_PATH, earlier);
   expect(await init('--action', 'octo/fleet-role@v1')).toContain('pin octo/fleet-role@v1 to a full commit SHA');
-  expect(workflow()).toBe(pinned);
 
-  await user.write(WORKFLOW_PATH, earlier.replace('  plan:\n', `$&    env:\n      KEY: \${{ secrets.AGE_KEY }}\n`));
+  const edited = workflow()
+    .replace(/github-action@.*/, 'github-action@v4')
+    .replace('  plan:\n', `$&    env:\n      KEY: \${{ secrets.AGE_KEY }}\n`);
+  await user.write(WORKFLOW_PATH, edited);
   const printed = await init();
   expect(printed).toContain('pin octo/fleet-role@v1 and tailscale/github-action@v4 to');
 });

@@ -51,6 +51,14 @@ function connect(prelude = ''): Connection {
 }
 
 const observe = async () => (await systemd.observe({ connection: connect(), host: HOST })) as ReachedHost;
+/** Each observation has its own `listFlags` functions, so only their results can be compared. */
+const withFlags = (seen: ReachedHost) => ({
+  ...seen,
+  services: Object.values(seen.services.value).map(({ listFlags, ...service }) => ({
+    ...service,
+    flags: listFlags?.(),
+  })),
+});
 const attemptedChanges = async () => (await machine.run('cat /run/changes')).trim().split('\n');
 const installGuards = (seen: ReachedHost, prelude = '') =>
   systemd
@@ -107,7 +115,8 @@ test.each(inject('isFullSuite') ? CASES : CASES.slice(0, 1))(
     expect(before).toMatchObject({ hasGuards: false, hasEarlierGuards: true });
     await installGuards(before, killBeforeChange(1000, '/run/changes'));
     // The services include their invocation IDs, so nothing was restarted.
-    expect(await observe()).toEqual({ ...before, hasGuards: true, hasEarlierGuards: false, time: expect.any(Number) });
+    const upgradedHost = { ...withFlags(before), hasGuards: true, hasEarlierGuards: false, time: expect.any(Number) };
+    expect(withFlags(await observe())).toEqual(upgradedHost);
     await expectGuardsToHold(role, 'after the upgrade');
     const checksums = `find ${ROLE_DIRECTORY} /etc/systemd/system/k3s* -type f | sort | xargs cksum`;
     const upgraded = await machine.run(checksums);

@@ -5,6 +5,8 @@ import { UserError } from '#core/messages/errors.js';
 test.each<[string, Record<string, string>]>([
   ['-i apply', { mode: 'plan', inventory: 'apply' }],
   ['--observe', { mode: 'plan', observe: 'true' }],
+  ['apply --rollout all', { mode: 'apply', rollout: 'all' }],
+  ['--rollout=all apply', { mode: 'apply', rollout: 'all' }],
   ['-- apply', { mode: 'apply' }],
   ['apply -Ky', { mode: 'apply', 'ask-become-pass': 'true', yes: 'true' }],
   ['rejoin --host n1', { mode: 'rejoin', host: 'n1' }],

@@ -1,7 +1,7 @@
 import { withLineFeeds } from './line-endings.js';
 
 /** Returns the value of a key in a section. The key is given in lower case. */
-export type ConfigValues = (section: string, key: string) => string | undefined;
+type ConfigValues = (section: string, key: string) => string | undefined;
 
 /**
  * Parses an ansible.cfg as Ansible does with Python's configparser. After a value, only `;` starts a comment. A line

@@ -41,7 +41,7 @@ export interface AssessOptions extends Clients, HistoryOptions {
   readonly reviewRequirement?: ReviewRequirement | undefined;
   /** The head is the commit of a workflow's event, and the fleet branch must still have its inventory. */
   readonly mayBeSuperseded?: boolean;
-  /** A push has started the run, so nobody confirms its plan. */
+  /** A push has started the run, so it is unattended. */
   readonly isPush?: boolean;
 }
 

@@ -16519,8 +16519,8 @@ var host_to_node_mapping = __webpack_require__(81464);
 var known = __webpack_require__(19209);
 // EXTERNAL MODULE: ./lib/core/plan/apply/pending-work.js
 var pending_work = __webpack_require__(37025);
-// EXTERNAL MODULE: ./lib/core/plan/make-plan.js + 6 modules
-var make_plan = __webpack_require__(18992);
+// EXTERNAL MODULE: ./lib/core/plan/make-plan.js + 8 modules
+var make_plan = __webpack_require__(97476);
 // EXTERNAL MODULE: ./lib/core/plan/outline/join-plans.js
 var join_plans = __webpack_require__(60813);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -16708,8 +16708,8 @@ function planFencesBeforeInstallation(facts) {
 
 // EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
 var file_updates = __webpack_require__(70231);
-// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 6 modules
-var host_steps = __webpack_require__(70259);
+// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 7 modules
+var host_steps = __webpack_require__(8167);
 // EXTERNAL MODULE: ./lib/core/operations/step-properties.js
 var step_properties = __webpack_require__(55538);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/dead-voters.js
@@ -17170,7 +17170,7 @@ function findPeerForNewPosition(facts, host, current) {
 
 /***/ }),
 
-/***/ 70259:
+/***/ 8167:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -17197,6 +17197,32 @@ var critical_flags = __webpack_require__(6122);
 var volumes = __webpack_require__(13890);
 // EXTERNAL MODULE: ./lib/core/plan/etcd/snapshot.js
 var etcd_snapshot = __webpack_require__(42468);
+// EXTERNAL MODULE: ./lib/core/state/purge-keys.js
+var purge_keys = __webpack_require__(9775);
+;// CONCATENATED MODULE: ./lib/core/plan/role-change/delete-keys.js
+
+
+
+function deleteKeysSteps(facts, host) {
+    if (!(0,purge_keys/* hasAgentToken */.H)(facts) || !isDemotedMember(facts, host) || !isDataSafeElsewhere(facts))
+        return [];
+    return [
+        ...(0,etcd_snapshot/* snapshotFirst */.Z)(facts, `The datastore on ${host.name} is about to be deleted.`),
+        (0,host_plan/* step */.PM)(host, { action: 'purge-keys' }, "A job on an agent must not find the cluster's keys."),
+    ];
+}
+function isDemotedMember({ members, state }, host) {
+    const { rollsBack, recovery } = state.intent;
+    const isPlanned = recovery === undefined && (rollsBack === undefined || host.entry.before?.role === 'server');
+    const wasRemoved = host.node?.previouslyRemoved === true && host.current?.clusterId === members.identity;
+    return host.desiredRole === 'agent' && isPlanned && wasRemoved;
+}
+function isDataSafeElsewhere({ members, hosts }) {
+    const hasRemainingServer = hosts.some(({ isHealthyVoter, desiredRole }) => isHealthyVoter && desiredRole === 'server');
+    const isEtcdHealthy = members.healthyVoters.length === members.all.length;
+    return hasRemainingServer && isEtcdHealthy && members.record?.maintenance === undefined;
+}
+
 // EXTERNAL MODULE: ./lib/core/plan/role-change/flags.js
 var flags = __webpack_require__(47208);
 // EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
@@ -17239,6 +17265,7 @@ var server_position = __webpack_require__(1974);
 
 
 
+
 function switchRole(facts, host) {
     const { desiredRole } = host;
     const steps = [];
@@ -17254,9 +17281,13 @@ function switchRole(facts, host) {
             steps.push((0,host_plan/* step */.PM)(host, { action: 'delete-node' }));
         return (0,host_plan/* proceed */.rj)(steps);
     }
-    steps.push(...cleanNodeSteps(host, desiredRole));
-    if (needsConfiguration(facts, host, desiredRole))
-        steps.push(...configureSteps(facts, host, desiredRole));
+    const cleaning = cleanNodeSteps(host, desiredRole);
+    const configuration = needsConfiguration(facts, host, desiredRole) ? configureSteps(facts, host, desiredRole) : [];
+    const deletion = deleteKeysSteps(facts, host);
+    if (deletion.length > 0)
+        steps.push(...configuration, ...deletion, ...cleaning);
+    else
+        steps.push(...cleaning, ...configuration);
     steps.push(...startSteps(facts, host, desiredRole));
     return (0,host_plan/* proceed */.rj)(steps);
 }
@@ -18614,7 +18645,7 @@ function findClusterAtBase(fleet, cluster, head) {
 
 /***/ }),
 
-/***/ 18992:
+/***/ 97476:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -18711,7 +18742,8 @@ function assumeBase(desired, rollsOut = false, recorded) {
         if (!isUp(entry.host))
             return (0,state_desired/* observationIfAddressTaken */.lO)(entry) ?? LOST;
         const obstacle = hasFault(entry.host, 'blocked') ? ASSUMED : null;
-        return { ...assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)), obstacle };
+        const assumed = assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host));
+        return { ...assumed, obstacle, hasAgentToken: recorded?.hasAgentToken };
     };
     const responding = hosts.filter(({ host, before }) => before?.role === 'server' && works(host));
     return {
@@ -18816,6 +18848,8 @@ var plan_next_apply = __webpack_require__(92278);
 var possible_restarts = __webpack_require__(81042);
 // EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
 var next_steps = __webpack_require__(46284);
+// EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
+var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/core/plan/notes/join-urls.js
 var join_urls = __webpack_require__(79536);
 // EXTERNAL MODULE: ./lib/core/diagnosis/lost-hosts/failed-voters.js
@@ -19073,8 +19107,145 @@ function protectedSecrets({ hosts }) {
 
 // EXTERNAL MODULE: ./lib/core/plan/notes/playbooks.js
 var playbooks = __webpack_require__(57745);
-// EXTERNAL MODULE: ./lib/core/plan/notes/state-notes.js + 1 modules
-var state_notes = __webpack_require__(62349);
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/own-pod.js
+var own_pod = __webpack_require__(24810);
+// EXTERNAL MODULE: ./lib/core/diagnosis/host/installation.js
+var installation = __webpack_require__(83966);
+// EXTERNAL MODULE: ./lib/core/diagnosis/outage/orphaned-guards.js
+var orphaned_guards = __webpack_require__(93377);
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unlisted.js
+var unlisted = __webpack_require__(41780);
+// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 8 modules
+var conditions = __webpack_require__(43578);
+;// CONCATENATED MODULE: ./lib/core/diagnosis/views/notes.js
+
+
+
+
+const HOST_NOTES = {
+    'offline-for-maintenance': { code: 'taken-out' },
+    'not-installed': { code: 'not-provisioned', applies: (_, { desiredRole }) => desiredRole === 'agent' },
+    'missing-services': { code: 'missing-services' },
+};
+function buildHostConditionNotes(facts, host) {
+    const found = (0,conditions/* detectFirstOnHost */.pZ)((0,conditions/* listRows */.qs)(HOST_NOTES), facts, host);
+    return found === null ? [] : [(0,finding/* findingToNotice */.jO)(found.row.code, { ...found, hosts: [host.name] })];
+}
+const isEnabled = ({ state }) => state.desired.cluster.isEnabled === true;
+const CLUSTER_NOTES = {
+    'inactive-guards': {
+        code: 'guards-not-in-force',
+        applies: (facts) => isEnabled(facts) && facts.members.isApiUp,
+    },
+    'pending-rollout': {
+        code: 'restart-pending',
+        applies: (facts) => !(isEnabled(facts) && (0,restart_rollout/* rolloutScope */.w)(facts.state) !== 'none'),
+    },
+    'ghost-member': { code: 'ghost-member' },
+    'unlisted-node': { code: 'unlisted-node', applies: (facts) => isEnabled(facts) && (0,unlisted/* listsWholeCluster */.$Z)(facts) },
+    'taken-out': { code: 'taken-out' },
+    'node-pressure': { code: 'node-pressure' },
+    'wrong-clock': { code: 'wrong-clock' },
+    'certificates-expiring': { code: 'certificate-expiring', applies: ({ state }) => !state.intent.maintenance },
+};
+function buildClusterConditionNotes(facts) {
+    return (0,conditions/* detectAllInCluster */.M1)((0,conditions/* listRows */.qs)(CLUSTER_NOTES), facts).map(({ row, ...found }) => (0,finding/* findingToNotice */.jO)(row.code, found));
+}
+
+// EXTERNAL MODULE: ./lib/core/plan/apply/turn-off.js
+var turn_off = __webpack_require__(10301);
+// EXTERNAL MODULE: ./lib/core/plan/recovery/notes.js
+var recovery_notes = __webpack_require__(13738);
+;// CONCATENATED MODULE: ./lib/core/plan/notes/state-notes.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+const MARCH_2025_PATCH = { 30: 11, 31: 7, 32: 3 };
+function comparesKeysOnDisk(version) {
+    const parsed = (0,k3s_version/* parseK3sVersion */.$t)(version);
+    return parsed !== null && (parsed.minor < 30 || parsed.patch < (MARCH_2025_PATCH[parsed.minor] ?? 0));
+}
+function collectStateNotes(state, atEnd) {
+    if (!state.desired.cluster.valid)
+        return [];
+    const facts = new state_facts/* Facts */.A(state);
+    if (!state.observed.isLive)
+        return (0,join_urls/* joinUrlNotes */.ll)(facts);
+    if (state.intent.recovery !== undefined)
+        return (0,recovery_notes/* recoveryNotes */.R)(facts, state.intent.recovery);
+    const contacted = new Set((0,state_desired/* hostsToContact */.b)(state.desired).map(({ host }) => host.name));
+    const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
+    const notes = [
+        ...(0,recovery_notes/* supersededNotes */.G)(facts),
+        ...(0,join_urls/* joinUrlNotes */.ll)(facts),
+        ...unreachedRemovalNotes(state, hosts),
+        ...hostOrMissingClusterNotes(facts, hosts, atEnd),
+        ...buildClusterConditionNotes(facts),
+        ...(0,turn_off/* keptFileNotes */.U)(facts, hosts),
+        ...keptJoinUrlFileNotes(state, hosts),
+        ...keyRotationNotes(state, hosts),
+        ...ownPodNotes(facts),
+    ];
+    const run = (0,run_kind/* runOf */.ng)(state);
+    if (run.kind !== 'drain' && run.kind !== 'uncordon')
+        return notes;
+    return notes.filter(({ code, hosts }) => {
+        const isOnOwnHost = hosts.includes(run.host ?? '');
+        return code === 'taken-out' ? !isOnOwnHost : isOnOwnHost;
+    });
+}
+function ownPodNotes(facts) {
+    const { isDryRun, runsOn } = facts.state.intent;
+    return isDryRun ? (0,own_pod/* findOwnPod */.V)(facts, runsOn).map((found) => (0,finding/* findingToNotice */.jO)('runs-on-node', found)) : [];
+}
+function noteOn(code, hosts, describe) {
+    return hosts.length === 0 ? [] : [{ code, message: describe((0,lists/* listOf */.c3)(hosts)), hosts: (0,lists/* namesOf */.eZ)(hosts) }];
+}
+function unreachedRemovalNotes({ intent }, hosts) {
+    const unreached = hosts.filter((host) => host.desiredRole === 'nobody' && host.current === null);
+    const forgotten = unreached.filter((host) => intent.forceUnreachable || host.entry.addressTakenBy !== undefined);
+    const remembered = unreached.filter((host) => !forgotten.includes(host));
+    const cause = (names) => `fleet-role cannot reach ${names}, which the inventory no longer lists.`;
+    const adviseWipe = (names) => `${cause(names)} No later run will fence it, so wipe it before it returns to the network.`;
+    const adviseWait = (names) => `${cause(names)} Do not start k3s there until fleet-role has connected and fenced it.`;
+    return [...noteOn('unreachable', forgotten, adviseWipe), ...noteOn('unreachable', remembered, adviseWait)];
+}
+function hostOrMissingClusterNotes(facts, hosts, atEnd) {
+    const needsProvisioning = (host) => host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
+    const isClusterMissing = hosts.length > 0 && hosts.every(needsProvisioning);
+    if (!isClusterMissing) {
+        return hosts.flatMap((host) => {
+            const source = needsProvisioning(host) ? atEnd : facts;
+            return buildHostConditionNotes(source, source.host(host.name) ?? host);
+        });
+    }
+    if ((0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts).length > 0)
+        return [];
+    const { cluster } = facts.state.desired;
+    const message = `k3s is not installed on any host of ${cluster.name}. ${installation/* PULL_BEFORE_BOOTSTRAP */.pO} Otherwise, bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
+    return [{ code: 'no-cluster', message, hosts: cluster.servers }];
+}
+function keptJoinUrlFileNotes({ desired }, hosts) {
+    if (desired.cluster.isEnabled === true)
+        return [];
+    return noteOn('restart-pending', hosts.filter(({ current }) => current?.needsJoinUrlFile === true && !current.keepsRoleFile), (names) => `fleet-role.d/join-url stays on ${names}, where the server container would otherwise restart with an outdated join URL. Delete the file once the container has been recreated.`);
+}
+function keyRotationNotes({ desired }, hosts) {
+    if (desired.cluster.isEnabled !== true || desired.cluster.servers.length <= 1)
+        return [];
+    return noteOn('key-rotation', hosts.filter((each) => each.host.bootstrap && each.runsUnderSystemd && comparesKeysOnDisk(each.nodeVersion)), (names) => `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`);
+}
+
 // EXTERNAL MODULE: ./lib/core/plan/outline/impact.js
 var impact = __webpack_require__(86158);
 // EXTERNAL MODULE: ./lib/core/plan/outline/observed-changes.js + 1 modules
@@ -19320,6 +19491,7 @@ var simulate_run = __webpack_require__(87979);
 
 
 
+
 function makePlan(input, intent, observed) {
     const { desired, baseCommit: base } = input;
     const cluster = input.preview ? { ...desired.cluster, isEnabled: false } : desired.cluster;
@@ -19382,12 +19554,13 @@ function collectNotes(state, atStart, steps, atEnd) {
         ...lostHostNotes(atStart),
         ...(0,assumed_datastore/* assumedDatastoreNotes */.nG)(state),
         ...(0,join_urls/* assumedJoinNotes */.gK)(atStart, steps),
-        ...(0,state_notes/* collectStateNotes */.R)(state, atEnd),
+        ...collectStateNotes(state, atEnd),
         ...(state.observed.isLive || steps.length === 0 || (0,go_back_advice/* findFaultOfHost */.x6)(atStart) ? (0,unfinished/* maintenanceNotes */.PL)(atStart) : []),
         ...skippedServerNotes(atEnd),
         ...pendingNotes(atEnd),
         ...(0,playbooks/* provisioningNotes */.T)(atStart),
-        ...(0,state_notes/* demotionNotes */.p)(atStart, steps),
+        ...(0,former_servers/* deletedKeysNotes */.X)(steps),
+        ...(0,former_servers/* leftoverKeysNotes */.r)(atStart, steps),
     ];
 }
 function listChanges(input, intent, scope, isOffline) {
@@ -20120,8 +20293,8 @@ var quoting = __webpack_require__(19692);
 var agent_repairs = __webpack_require__(82330);
 // EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
 var file_updates = __webpack_require__(70231);
-// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 6 modules
-var host_steps = __webpack_require__(70259);
+// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 7 modules
+var host_steps = __webpack_require__(8167);
 // EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
 var host_blockers = __webpack_require__(15977);
 ;// CONCATENATED MODULE: ./lib/core/plan/uncordon.js
@@ -20300,6 +20473,50 @@ function isConverged(state) {
     const asApply = { ...state, intent: { ...state.intent, mode: 'apply', host: null } };
     const { steps, refused } = nextSteps(asApply);
     return steps.length === 0 && refused.length === 0;
+}
+
+
+/***/ }),
+
+/***/ 40973:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   X: () => (/* binding */ deletedKeysNotes),
+/* harmony export */   r: () => (/* binding */ leftoverKeysNotes)
+/* harmony export */ });
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
+/* harmony import */ var _core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9775);
+
+
+
+function deletedKeysNotes(steps) {
+    return noteOn((0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']), (names) => `The CA keys, the datastore and the snapshots on ${names} are deleted, because agents have their own token.`);
+}
+function leftoverKeysNotes(facts, steps) {
+    const isResumed = (host) => host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
+    const purged = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']);
+    const listHosts = (role) => {
+        const leaving = steps.filter(({ action, host: name }) => {
+            const host = facts.host(name);
+            return host?.desiredRole === role && (action === 'set-datastore-aside' || isResumed(host));
+        });
+        return [...new Set(leaving.map(({ host }) => host))].filter((name) => !purged.includes(name));
+    };
+    const mayDelete = !facts.state.observed.isLive && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === undefined;
+    const exception = mayDelete ? ' If agents have their own token, the apply deletes them and the datastore.' : '';
+    return [
+        ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}.${exception}`),
+        ...noteOn(listHosts('nobody'), (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`),
+    ];
+}
+function noteOn(hosts, describe) {
+    const [first] = hosts;
+    if (first === undefined)
+        return [];
+    const purge = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .purgeKeys */ .IT)(hosts.length === 1 ? first : 'HOST'));
+    return [{ code: 'leftover-keys', message: describe(hosts.join(', '), purge), hosts }];
 }
 
 
@@ -20552,191 +20769,6 @@ function copiedSettings(host, role) {
         .map(({ flag, value }) => `${flag}=${flag === 'advertise-address' ? '' : value}`)
         .sort()
         .join();
-}
-
-
-/***/ }),
-
-/***/ 62349:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  R: () => (/* binding */ collectStateNotes),
-  p: () => (/* binding */ demotionNotes)
-});
-
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/own-pod.js
-var own_pod = __webpack_require__(24810);
-// EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
-var finding = __webpack_require__(38668);
-// EXTERNAL MODULE: ./lib/core/diagnosis/host/installation.js
-var installation = __webpack_require__(83966);
-// EXTERNAL MODULE: ./lib/core/diagnosis/outage/orphaned-guards.js
-var orphaned_guards = __webpack_require__(93377);
-// EXTERNAL MODULE: ./lib/core/state/restart/rollout.js
-var rollout = __webpack_require__(85324);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unlisted.js
-var unlisted = __webpack_require__(41780);
-// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 8 modules
-var conditions = __webpack_require__(43578);
-;// CONCATENATED MODULE: ./lib/core/diagnosis/views/notes.js
-
-
-
-
-const HOST_NOTES = {
-    'offline-for-maintenance': { code: 'taken-out' },
-    'not-installed': { code: 'not-provisioned', applies: (_, { desiredRole }) => desiredRole === 'agent' },
-    'missing-services': { code: 'missing-services' },
-};
-function buildHostConditionNotes(facts, host) {
-    const found = (0,conditions/* detectFirstOnHost */.pZ)((0,conditions/* listRows */.qs)(HOST_NOTES), facts, host);
-    return found === null ? [] : [(0,finding/* findingToNotice */.jO)(found.row.code, { ...found, hosts: [host.name] })];
-}
-const isEnabled = ({ state }) => state.desired.cluster.isEnabled === true;
-const CLUSTER_NOTES = {
-    'inactive-guards': {
-        code: 'guards-not-in-force',
-        applies: (facts) => isEnabled(facts) && facts.members.isApiUp,
-    },
-    'pending-rollout': {
-        code: 'restart-pending',
-        applies: (facts) => !(isEnabled(facts) && (0,rollout/* rolloutScope */.w)(facts.state) !== 'none'),
-    },
-    'ghost-member': { code: 'ghost-member' },
-    'unlisted-node': { code: 'unlisted-node', applies: (facts) => isEnabled(facts) && (0,unlisted/* listsWholeCluster */.$Z)(facts) },
-    'taken-out': { code: 'taken-out' },
-    'node-pressure': { code: 'node-pressure' },
-    'wrong-clock': { code: 'wrong-clock' },
-    'certificates-expiring': { code: 'certificate-expiring', applies: ({ state }) => !state.intent.maintenance },
-};
-function buildClusterConditionNotes(facts) {
-    return (0,conditions/* detectAllInCluster */.M1)((0,conditions/* listRows */.qs)(CLUSTER_NOTES), facts).map(({ row, ...found }) => (0,finding/* findingToNotice */.jO)(row.code, found));
-}
-
-// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
-var k3s_version = __webpack_require__(3126);
-// EXTERNAL MODULE: ./lib/core/operations/remedy.js
-var remedy = __webpack_require__(63412);
-// EXTERNAL MODULE: ./lib/core/state/desired.js
-var desired = __webpack_require__(6811);
-// EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
-var state_facts = __webpack_require__(82032);
-// EXTERNAL MODULE: ./lib/core/state/run-kind.js
-var run_kind = __webpack_require__(46463);
-// EXTERNAL MODULE: ./lib/core/text/lists.js
-var lists = __webpack_require__(35498);
-// EXTERNAL MODULE: ./lib/core/plan/apply/turn-off.js
-var turn_off = __webpack_require__(10301);
-// EXTERNAL MODULE: ./lib/core/plan/recovery/notes.js
-var recovery_notes = __webpack_require__(13738);
-// EXTERNAL MODULE: ./lib/core/plan/notes/join-urls.js
-var join_urls = __webpack_require__(79536);
-;// CONCATENATED MODULE: ./lib/core/plan/notes/state-notes.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const MARCH_2025_PATCH = { 30: 11, 31: 7, 32: 3 };
-function comparesKeysOnDisk(version) {
-    const parsed = (0,k3s_version/* parseK3sVersion */.$t)(version);
-    return parsed !== null && (parsed.minor < 30 || parsed.patch < (MARCH_2025_PATCH[parsed.minor] ?? 0));
-}
-function collectStateNotes(state, atEnd) {
-    if (!state.desired.cluster.valid)
-        return [];
-    const facts = new state_facts/* Facts */.A(state);
-    if (!state.observed.isLive)
-        return (0,join_urls/* joinUrlNotes */.ll)(facts);
-    if (state.intent.recovery !== undefined)
-        return (0,recovery_notes/* recoveryNotes */.R)(facts, state.intent.recovery);
-    const contacted = new Set((0,desired/* hostsToContact */.b)(state.desired).map(({ host }) => host.name));
-    const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
-    const notes = [
-        ...(0,recovery_notes/* supersededNotes */.G)(facts),
-        ...(0,join_urls/* joinUrlNotes */.ll)(facts),
-        ...unreachedRemovalNotes(state, hosts),
-        ...hostOrMissingClusterNotes(facts, hosts, atEnd),
-        ...buildClusterConditionNotes(facts),
-        ...(0,turn_off/* keptFileNotes */.U)(facts, hosts),
-        ...keptJoinUrlFileNotes(state, hosts),
-        ...keyRotationNotes(state, hosts),
-        ...ownPodNotes(facts),
-    ];
-    const run = (0,run_kind/* runOf */.ng)(state);
-    if (run.kind !== 'drain' && run.kind !== 'uncordon')
-        return notes;
-    return notes.filter(({ code, hosts }) => {
-        const isOnOwnHost = hosts.includes(run.host ?? '');
-        return code === 'taken-out' ? !isOnOwnHost : isOnOwnHost;
-    });
-}
-function ownPodNotes(facts) {
-    const { isDryRun, runsOn } = facts.state.intent;
-    return isDryRun ? (0,own_pod/* findOwnPod */.V)(facts, runsOn).map((found) => (0,finding/* findingToNotice */.jO)('runs-on-node', found)) : [];
-}
-function noteOn(code, hosts, describe) {
-    return hosts.length === 0 ? [] : [{ code, message: describe((0,lists/* listOf */.c3)(hosts)), hosts: (0,lists/* namesOf */.eZ)(hosts) }];
-}
-function unreachedRemovalNotes({ intent }, hosts) {
-    const unreached = hosts.filter((host) => host.desiredRole === 'nobody' && host.current === null);
-    const forgotten = unreached.filter((host) => intent.forceUnreachable || host.entry.addressTakenBy !== undefined);
-    const remembered = unreached.filter((host) => !forgotten.includes(host));
-    const cause = (names) => `fleet-role cannot reach ${names}, which the inventory no longer lists.`;
-    const adviseWipe = (names) => `${cause(names)} No later run will fence it, so wipe it before it returns to the network.`;
-    const adviseWait = (names) => `${cause(names)} Do not start k3s there until fleet-role has connected and fenced it.`;
-    return [...noteOn('unreachable', forgotten, adviseWipe), ...noteOn('unreachable', remembered, adviseWait)];
-}
-function hostOrMissingClusterNotes(facts, hosts, atEnd) {
-    const needsProvisioning = (host) => host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
-    const isClusterMissing = hosts.length > 0 && hosts.every(needsProvisioning);
-    if (!isClusterMissing) {
-        return hosts.flatMap((host) => {
-            const source = needsProvisioning(host) ? atEnd : facts;
-            return buildHostConditionNotes(source, source.host(host.name) ?? host);
-        });
-    }
-    if ((0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts).length > 0)
-        return [];
-    const { cluster } = facts.state.desired;
-    const message = `k3s is not installed on any host of ${cluster.name}. ${installation/* PULL_BEFORE_BOOTSTRAP */.pO} Otherwise, bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
-    return [{ code: 'no-cluster', message, hosts: cluster.servers }];
-}
-function keptJoinUrlFileNotes({ desired }, hosts) {
-    if (desired.cluster.isEnabled === true)
-        return [];
-    return noteOn('restart-pending', hosts.filter(({ current }) => current?.needsJoinUrlFile === true && !current.keepsRoleFile), (names) => `fleet-role.d/join-url stays on ${names}, where the server container would otherwise restart with an outdated join URL. Delete the file once the container has been recreated.`);
-}
-function keyRotationNotes({ desired }, hosts) {
-    if (desired.cluster.isEnabled !== true || desired.cluster.servers.length <= 1)
-        return [];
-    return noteOn('key-rotation', hosts.filter((each) => each.host.bootstrap && each.runsUnderSystemd && comparesKeysOnDisk(each.nodeVersion)), (names) => `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`);
-}
-function demotionNotes(facts, steps) {
-    const isResumed = (host) => host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
-    const demoting = steps.filter(({ action, host: name }) => {
-        const host = facts.host(name);
-        return host?.desiredRole === 'agent' && (action === 'set-datastore-aside' || isResumed(host));
-    });
-    const hosts = [...new Set(demoting.map(({ host }) => host))];
-    const [first] = hosts;
-    if (first === undefined)
-        return [];
-    const command = (0,remedy/* quoteCommands */.PH)((0,remedy/* purgeKeys */.IT)(hosts.length === 1 ? first : 'HOST'));
-    const message = `The CA keys stay on ${hosts.join(', ')} until you run ${command}.`;
-    return [{ code: 'leftover-keys', message, hosts }];
 }
 
 
@@ -22785,8 +22817,8 @@ var operations_refusal = __webpack_require__(35566);
 var foreign_ca = __webpack_require__(93891);
 // EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
 var file_updates = __webpack_require__(70231);
-// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 6 modules
-var host_steps = __webpack_require__(70259);
+// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 7 modules
+var host_steps = __webpack_require__(8167);
 // EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
 var host_blockers = __webpack_require__(15977);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/unfinished.js + 1 modules
@@ -28144,7 +28176,7 @@ function summarizePurge(report, goal, plan, findings) {
     };
 }
 function purgedPathBlocks({ steps }) {
-    return steps.flatMap((step) => (step.action === 'purge-keys' ? { kind: 'preformatted', lines: step.paths } : []));
+    return steps.flatMap((step) => step.action === 'purge-keys' && step.paths ? { kind: 'preformatted', lines: step.paths } : []);
 }
 
 
@@ -35849,6 +35881,22 @@ const NO_WORKLOADS = {
 
 /***/ }),
 
+/***/ 9775:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   H: () => (/* binding */ hasAgentToken),
+/* harmony export */   t: () => (/* binding */ NO_LEFTOVER_KEYS)
+/* harmony export */ });
+const NO_LEFTOVER_KEYS = { paths: [], external: [], tokenFiles: [], kubeconfigs: [] };
+function hasAgentToken({ hosts }) {
+    const answers = hosts.flatMap((host) => (host.isApiReady ? (host.current?.hasAgentToken ?? []) : []));
+    return answers.length === 0 ? undefined : !answers.includes(false);
+}
+
+
+/***/ }),
+
 /***/ 8124:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -36179,7 +36227,9 @@ function isDriftCheck({ mode }) {
 /* harmony export */   X: () => (/* binding */ listMarked)
 /* harmony export */ });
 /* harmony import */ var _lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32541);
-/* harmony import */ var _upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32491);
+/* harmony import */ var _purge_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9775);
+/* harmony import */ var _upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
+
 
 
 function recordState(facts, hasBlocker) {
@@ -36198,6 +36248,7 @@ function recordState(facts, hasBlocker) {
             usesCommand: maintenance.usesCommand,
         },
         wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
+        hasAgentToken: (0,_purge_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAgentToken */ .H)(facts),
         nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host, hasBlocker(host))])),
     };
 }
@@ -36211,14 +36262,14 @@ function testMarks(facts, host, hasBlocker) {
     const isUnreachable = host.observation?.kind === 'unreachable' && !host.answersSsh;
     const { maintenance, wayBack } = facts.members.record ?? {};
     const { deferred, unverified } = (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts);
-    const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .isDown */ .Pj)(facts, host);
+    const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isDown */ .Pj)(facts, host);
     const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
     const awaitsInstallation = host.desiredRole === 'agent' && host.current !== null && !host.isProvisioned;
     return {
         named: maintenance?.host === name,
         pending: maintenance?.pending.includes(name),
         active: maintenance?.active?.host === name,
-        'awaits-workloads': (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host,
+        'awaits-workloads': (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host,
         finished: maintenance?.finished.includes(name),
         cordoned: host.isCordonedByUs,
         'taken-out': host.isTakenOut,
@@ -37061,7 +37112,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 22574:
+/***/ 39788:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -38663,6 +38714,7 @@ function parseNodeFacts(output) {
     return {
         trustedCa: field('trusted-ca'),
         serverCa: field('server-ca'),
+        hasAgentToken: field('agent-login') === undefined ? undefined : field('agent-login') === 'own',
         apiPort: Number(field('api-port')) || undefined,
         time: Number(field('time')) * 1000 || undefined,
         uptimeSeconds: Number(field('uptime')),
@@ -38726,13 +38778,14 @@ function parseProbe(role, text) {
     const processes = lines.filter((line) => line.startsWith('runs '));
     const valuesOf = (key) => (0,remote_output/* valuesIn */.aC)(lines, key).map((value) => value.trim());
     const facts = lines.join('\n');
-    const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
+    const { trustedCa, serverCa, hasAgentToken, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
     const ageSeconds = uptimeSeconds - Number(valuesOf('started')[0]) / 100;
     const k3s = processes.some((line) => line.includes('k3s'));
     const isComplete = lines.includes('end');
     return {
         trustedCa,
         serverCa,
+        hasAgentToken,
         time,
         ...bundlesIn(facts),
         firstExpiry: k3s && role !== 'volume' ? firstExpiryIn(facts, { role, dataDir: CONTAINER_DATA_DIR, ageSeconds }) : undefined,
@@ -39035,6 +39088,7 @@ function buildObservation(host, project, probeOutput) {
         hasUnmigratedSqlite,
         tombstone,
         token: all.length === 0 ? (0,known/* unknown */.L5)('the host has no k3s container to inspect') : (0,known/* known */.eO)(all.some((each) => each.token)),
+        hasAgentToken: probe.server.hasAgentToken,
         nodePasswords: listNodePasswords(all, probe),
         storage: whyUnknown === null && all.length > 0 ? observeStorage(project, services) : undefined,
         dataDir: CONTAINER_DATA_DIR,
@@ -39216,9 +39270,8 @@ function observe_buildProbeScript(host, project, remembered) {
     return `${projectPreamble(host, ':')}${probeScript(probes)}${volumeProbe}`;
 }
 
-;// CONCATENATED MODULE: ./lib/core/state/purge-keys.js
-const NO_LEFTOVER_KEYS = { paths: [], external: [], tokenFiles: [], kubeconfigs: [] };
-
+// EXTERNAL MODULE: ./lib/core/state/purge-keys.js
+var purge_keys = __webpack_require__(9775);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/purge-keys.js
 
 
@@ -39284,22 +39337,23 @@ async function purgeKeys(own, confirmed, observed) {
 async function runOnServerFiles(own, project, confirmed) {
     const { server, agent } = project.containers;
     const error = project.dockerError ?? project.composeError;
-    if (error !== null || agent === null)
-        return (0,known/* unknown */.L5)(error ?? 'the host has no agent container');
+    const container = agent ?? server;
+    if (error !== null || container === null)
+        return (0,known/* unknown */.L5)(error ?? 'the host has no k3s container');
     const location = locateDatastore(project);
     if (location.kind === 'none')
-        return (0,known/* known */.eO)(NO_LEFTOVER_KEYS);
+        return (0,known/* known */.eO)(purge_keys/* NO_LEFTOVER_KEYS */.t);
     if (location.kind === 'unreadable')
         return (0,known/* unknown */.L5)(`the volume ${location.source} depends on a variable`);
-    const enter = location.kind === 'volume' ? `in_volume ${(0,quoting/* quote */.hD)(location.source)}` : `in_container ${(server ?? agent).id}`;
-    const token = `"token:$(variable ${agent.id} K3S_TOKEN_FILE)"`;
+    const enter = location.kind === 'volume' ? `in_volume ${(0,quoting/* quote */.hD)(location.source)}` : `in_container ${(server ?? container).id}`;
+    const token = `"token:$(variable ${container.id} K3S_TOKEN_FILE)"`;
     const lines = [];
     if (server && confirmed === null)
         lines.push(`list_kubeconfig ${server.id}`);
     if (server && confirmed?.includes(ADMIN_KUBECONFIG))
         lines.push(`empty_kubeconfig ${server.id} || exit 1`);
     const access = confirmed === null ? ':ro' : '';
-    lines.push(`${enter} '${access}' ${(0,quoting/* quote */.hD)(agent.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
+    lines.push(`${enter} '${access}' ${(0,quoting/* quote */.hD)(container.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
     const seconds = confirmed === null ? LIST_SECONDS : PURGE_SECONDS;
     return parseKeys(await runInProject(own, purge_keys_FUNCTIONS + lines.join('\n'), seconds));
 }
@@ -40075,7 +40129,7 @@ const compose = {
             case 'undo-reset':
                 return changeDatastore(own, step);
             case 'purge-keys':
-                return purgeKeys(own, step.paths, observed);
+                return purgeKeys(own, step.paths ?? [], observed);
             default:
                 return inspectAndExecute(own, step, observed, template);
         }
@@ -42383,7 +42437,7 @@ function observation_buildObservation(machine) {
     const hasToken = [join.token, flag('token'), flag('token-file')].some((each) => each !== null) || exists('token');
     const services = { server: observation_observeService(machine, 'server'), agent: observation_observeService(machine, 'agent') };
     const differences = listGuardDifferences(machine);
-    const { trustedCa, serverCa, time } = factsOf(machine);
+    const { trustedCa, serverCa, hasAgentToken, time } = factsOf(machine);
     return {
         kind: 'reached',
         services: machine.systemd === null ? (0,known/* unknown */.L5)('systemd is not responding') : (0,known/* known */.eO)(services),
@@ -42416,6 +42470,7 @@ function observation_buildObservation(machine) {
         hasUnmigratedSqlite: (0,paths/* hasUnmigratedSqlite */.db)(exists),
         tombstone: knownIfRoot(exists(paths/* DATASTORE_PATHS */.DZ.tombstone)),
         token: knownIfRoot(hasToken),
+        hasAgentToken,
         nodePasswords: user === 'root' ? observation_listNodePasswords(machine) : undefined,
         hasPods: files.has('pods'),
         obstacle: observation_explainUnchangeable(machine) ?? describeFullDisk(machine, services.server),
@@ -43217,7 +43272,7 @@ async function executeAction(machine, step, observed, templateFor) {
         case 'clean-agent':
             return server_leftovers_cleanAgent(machine, await templateFor('agent'), step.flags);
         case 'purge-keys':
-            return purge_keys_purgeKeys(machine, step.paths);
+            return purge_keys_purgeKeys(machine, step.paths ?? []);
         case 'protect-secrets':
             return protectSecrets(machine);
         case 'write-role':
@@ -46998,7 +47053,7 @@ function findCommonBase(clusters) {
 
 /***/ }),
 
-/***/ 89916:
+/***/ 93506:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -47127,8 +47182,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 122 modules
-var clients = __webpack_require__(22574);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 121 modules
+var clients = __webpack_require__(39788);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -47472,8 +47527,9 @@ var known = __webpack_require__(19209);
 
 
 const LIST_READS = { attempts: 4, pauseSeconds: 5 };
+const REMOVALS = ['remove-member', 'delete-node', 'set-datastore-aside', 'purge-keys'];
 function needsAuthorization(step) {
-    return ['remove-member', 'delete-node', 'set-datastore-aside'].includes(step.action) || takesServerDown(step);
+    return REMOVALS.includes(step.action) || takesServerDown(step);
 }
 function takesServerDown(step) {
     if (step.action === 'write-role')
@@ -47938,8 +47994,8 @@ class RunOutcome {
     }
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/make-plan.js + 6 modules
-var make_plan = __webpack_require__(18992);
+// EXTERNAL MODULE: ./lib/core/plan/make-plan.js + 8 modules
+var make_plan = __webpack_require__(97476);
 // EXTERNAL MODULE: ./lib/core/plan/prediction/predict-step.js + 1 modules
 var predict_step = __webpack_require__(82852);
 // EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
@@ -48287,6 +48343,116 @@ function mayRecordNewBackup(facts) {
 var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/state/volumes.js
 var volumes = __webpack_require__(13890);
+// EXTERNAL MODULE: ./lib/core/diagnosis/views/blockers.js
+var blockers = __webpack_require__(55985);
+// EXTERNAL MODULE: ./lib/core/status/purge-keys/leftover-keys.js
+var leftover_keys = __webpack_require__(78847);
+;// CONCATENATED MODULE: ./lib/core/status/purge-keys/plan.js
+
+
+
+
+
+
+
+function planPurge(name, facts, status, evidence) {
+    const { cluster } = facts.state.desired;
+    const empty = { ...(0,plan_plan/* emptyPlan */.n7)(cluster), purpose: [{ kind: 'purge-keys', hosts: [name] }] };
+    if (!cluster.valid)
+        return empty;
+    const refusal = findRefusal(name, facts, status);
+    if (refusal !== null)
+        return { ...empty, refusals: [refusal] };
+    const keys = evidence.keys.get(name);
+    if (keys?.kind !== 'known') {
+        const why = keys?.why ?? 'it was not asked';
+        const message = `The files on ${name} could not be listed: ${why}. Fix that, then run this again.`;
+        return { ...empty, refusals: [{ code: 'unknown-state', message, hosts: [name] }] };
+    }
+    const { paths } = keys.value;
+    const notes = listRemainingSecrets(name, keys.value, findSnapshotDirectory(status));
+    if (paths.length === 0)
+        return { ...empty, notes };
+    const [server] = facts.members.apiServers;
+    const lacksSnapshot = status.datastore === 'etcd' && status.snapshot.state !== 'found';
+    const deletesNewestSnapshot = status.snapshot.state === 'found' && status.snapshot.host === name;
+    const steps = [
+        { action: 'purge-keys', host: name, paths, why: "A job on an agent must not find the cluster's keys." },
+    ];
+    if (server !== undefined && (lacksSnapshot || deletesNewestSnapshot))
+        steps.unshift({ action: 'snapshot', host: server.name, why: `The data on ${name} may be the latest backup.` });
+    return {
+        ...empty,
+        notes,
+        steps: steps.map((step, index) => ({ ...step, number: index + 1, voters: null, state: 'to-come' })),
+    };
+}
+function findRefusal(name, facts, { healthy, voters, problems }) {
+    const host = facts.host(name);
+    const [noLogin] = (0,blockers/* findClusterBlockers */.X)(facts, 'login');
+    if (noLogin !== undefined)
+        return noLogin;
+    const [staleCommit] = healthy ? [] : (0,blockers/* findClusterBlockers */.X)(facts, 'commit');
+    if (staleCommit !== undefined)
+        return staleCommit;
+    const isRemoved = host?.desiredRole === 'nobody';
+    if (host?.isMember || (host?.isUp('server') && !isRemoved)) {
+        const fix = `To finish its ${isRemoved ? 'removal' : 'demotion'} first, run:`;
+        const found = (0,finding/* finding */.gk)(`${name} is still a server.`, fix, operations_remedy/* APPLY */.pJ);
+        return (0,finding/* findingToNotice */.jO)('still-server', { ...found, hosts: [name] });
+    }
+    if (healthy && voters?.healthy === voters?.total && host != null) {
+        if (isRemoved)
+            return checkRemovedHost(facts, host);
+        if ((0,leftover_keys/* isOnlyAgent */.I)(host))
+            return null;
+    }
+    const problem = problems.find(({ severity, hosts }) => severity === 'error' || hosts.includes(name));
+    const place = problem?.hosts.length ? ` on ${problem.hosts.join(', ')}` : '';
+    const detail = problem ? ` (${problem.code}${place})` : '';
+    const message = `The cluster is not healthy${detail}, and a repair may need the data on ${name}. ` +
+        `Run ${(0,option_names/* commandFor */.Fw)('status')}, fix what it reports, then run this again.`;
+    return { code: 'unhealthy-cluster', message, hosts: problem?.hosts ?? [name], remedy: (0,operations_remedy/* remedyOf */.SM)(operations_remedy/* STATUS */.XQ) };
+}
+function checkRemovedHost({ members }, host) {
+    const { name, observation } = host;
+    if (observation?.kind === 'unreachable')
+        return { code: 'unreachable', message: `fleet-role cannot reach ${name}. ${observation.message}`, hosts: [name] };
+    let doubt = host.unknownState;
+    if (host.current?.clusterId !== members.identity)
+        doubt ??= 'it has no record of having been a server of this cluster';
+    if (!host.hasFenceFile || host.runningRole !== null || host.hasServerData)
+        doubt ??= 'it is not as its removal left it';
+    if (doubt === null)
+        return null;
+    const message = `fleet-role deletes nothing on ${name}, because ${doubt}. If nothing else uses the machine, wipe its disk.`;
+    return { code: 'unknown-state', message, hosts: [name] };
+}
+function listRemainingSecrets(name, keys, snapshotDirectory) {
+    const messages = [];
+    if (keys.tokenFiles.length > 0) {
+        messages.push(`${name} keeps the server token in ${keys.tokenFiles.join(', ')}, ` +
+            `and that token can fetch the CA keys from a server. See ${(0,manual/* manualLink */.RV)('docs/reference/security.md#the-server-token')}.`);
+    }
+    const sharedPaths = [...keys.external];
+    const isCustom = snapshotDirectory !== undefined && !snapshotDirectory.endsWith('/server/db/snapshots');
+    if (isCustom && keys.paths.length > 0)
+        sharedPaths.push(snapshotDirectory);
+    if (sharedPaths.length > 0) {
+        messages.push(`Any snapshots or keys in ${sharedPaths.join(', ')} stay on ${name}, because other machines may share that ` +
+            'storage. If they do, unmount it there. Otherwise delete the files.');
+    }
+    if (keys.kubeconfigs.length > 0) {
+        const stays = keys.kubeconfigs.length === 1 ? 'stays' : 'stay';
+        messages.push(`${keys.kubeconfigs.join(', ')} ${stays} on ${name}, because only plain copies of the admin kubeconfig are ` +
+            "deleted. If such a file has this cluster's admin user, remove that user from it.");
+    }
+    return messages.map((message) => ({ code: 'secrets-remain', message, hosts: [name] }));
+}
+function findSnapshotDirectory({ snapshot }) {
+    return snapshot.state === 'found' ? snapshot.path.replace(/\/[^/]*$/, '') : undefined;
+}
+
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/certificate-names.js + 1 modules
 var certificate_names = __webpack_require__(84146);
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/reachability.js
@@ -48463,6 +48629,7 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
+
 async function executeStep(step, context) {
     const host = context.facts.host(step.host);
     if (host === undefined)
@@ -48508,6 +48675,8 @@ async function recordBaselineIfNotDrained(step, host, context) {
 function dispatch(step, host, context) {
     if ((0,step_properties/* isRunnerStep */.zZ)(step))
         return executeRunnerStep(step, host, context);
+    if (step.action === 'purge-keys')
+        return deleteKeys(step, host, context);
     if ((0,step_properties/* isHostStep */.Fm)(step))
         return executeOnHost(step, host, context);
     if (step.action === 'snapshot')
@@ -48541,8 +48710,6 @@ async function executeOnHost(step, host, context) {
         await clients.sleep(step.deadline ? Math.max(0, step.deadline - clients.clock()) : (0,step_properties/* restartSeconds */.Xd)(step) * 1000);
     if (!result.ok)
         return result;
-    if (step.action === 'purge-keys')
-        return verifyKeysAreDeleted(host.host, context);
     if (step.action === 'carry-volumes' && !result.wasIdle)
         context.notes.push(describeCopiedVolumes(step));
     return result;
@@ -48556,12 +48723,23 @@ function noteBackup(host, path, context) {
     const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
     context.notes.push({ code: 'snapshot-saved', message, hosts: [host], isBackground: true });
 }
-async function verifyKeysAreDeleted(host, { clients }) {
-    const keys = await clients.hosts.listKeys(host);
-    if (keys.kind === 'unknown')
-        return (0,step_result/* failed */.g)(`The result could not be checked: ${keys.why}.`);
-    const { paths } = keys.value;
-    return paths.length === 0 ? step_result.OK : (0,step_result/* failed */.g)(`These remain: ${paths.join(', ')}.`);
+async function deleteKeys(step, host, context) {
+    const { clients, notes } = context;
+    let { paths } = step;
+    if (paths === undefined) {
+        const found = await clients.hosts.listKeys(host.host);
+        if (found.kind === 'unknown')
+            return (0,step_result/* failed */.g)(`The files could not be listed: ${found.why}.`);
+        paths = found.value.paths;
+        notes.push(...listRemainingSecrets(host.name, found.value, host.service('server')?.snapshotDir));
+    }
+    const result = await executeOnHost({ ...step, paths }, host, context);
+    if (!result.ok)
+        return result;
+    const left = await clients.hosts.listKeys(host.host);
+    if (left.kind === 'unknown')
+        return (0,step_result/* failed */.g)(`The result could not be checked: ${left.why}.`);
+    return left.value.paths.length === 0 ? step_result.OK : (0,step_result/* failed */.g)(`These remain: ${left.value.paths.join(', ')}.`);
 }
 function describeCopiedVolumes({ host, role }) {
     const former = role === 'server' ? 'agent' : 'server';
@@ -48638,7 +48816,7 @@ var plan_next_apply = __webpack_require__(92278);
 // EXTERNAL MODULE: ./lib/core/diagnosis/lost-hosts/failed-voters.js
 var failed_voters = __webpack_require__(28469);
 // EXTERNAL MODULE: ./lib/core/fleet/fleet.js
-var fleet = __webpack_require__(50264);
+var fleet_fleet = __webpack_require__(50264);
 // EXTERNAL MODULE: ./lib/core/state/etcd/members.js + 3 modules
 var etcd_members = __webpack_require__(57735);
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/after-failure.js
@@ -48685,7 +48863,7 @@ function describeService(host) {
     const { name, runningRole } = host;
     if (host.service('server') === null)
         return `${name} could not be observed.`;
-    return runningRole === null ? `k3s is not running on ${name}.` : `${name} runs as ${(0,fleet/* withArticle */.vJ)(runningRole)}.`;
+    return runningRole === null ? `k3s is not running on ${name}.` : `${name} runs as ${(0,fleet_fleet/* withArticle */.vJ)(runningRole)}.`;
 }
 function describeNode({ members }, { node }, works) {
     if (node === null)
@@ -48752,8 +48930,6 @@ function memberCountNotes({ members, hosts }) {
 var playbooks = __webpack_require__(57745);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unfinished-migration.js
 var unfinished_migration = __webpack_require__(92134);
-// EXTERNAL MODULE: ./lib/core/diagnosis/views/blockers.js
-var blockers = __webpack_require__(55985);
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/sqlite-migration.js
 
 
@@ -49234,8 +49410,8 @@ async function uncordonAbandonedNodes(run) {
 
 // EXTERNAL MODULE: ./lib/adapters/hosts/probes/logs.js
 var logs = __webpack_require__(31823);
-// EXTERNAL MODULE: ./lib/core/plan/notes/state-notes.js + 1 modules
-var state_notes = __webpack_require__(62349);
+// EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
+var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(63518);
 // EXTERNAL MODULE: ./lib/core/text/code-spans.js
@@ -49337,7 +49513,7 @@ function isMaintenanceProgress({ code }) {
     return code === 'maintenance-pending';
 }
 async function noteRemainingWork({ view, steps, preflight, notes, options }) {
-    notes.push(...(0,state_notes/* demotionNotes */.p)(view.start.facts, steps.started));
+    notes.push(...(0,former_servers/* leftoverKeysNotes */.r)(view.start.facts, steps.started));
     notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
 }
 
@@ -50263,7 +50439,7 @@ function explainHost(fleet, inventory, name) {
 function explainRole(cluster, host) {
     const reason = (0,causes/* describeRoleReason */.qA)(host);
     const source = host.sources.get((0,causes/* findRoleVariable */.aF)(host) ?? fleet_variables/* ROLE_SOURCE */.Zh);
-    const sentence = `${host.name} is ${(0,fleet/* withArticle */.vJ)(host.role)} because of ${reason}${at(source)}`;
+    const sentence = `${host.name} is ${(0,fleet_fleet/* withArticle */.vJ)(host.role)} because of ${reason}${at(source)}`;
     if (source !== undefined || cluster.settings === null)
         return `${sentence}.`;
     const { forced, target } = (0,assign_roles/* assignRoles */.L)(cluster.hosts, cluster.settings);
@@ -50327,97 +50503,8 @@ async function planObserved(assessment, clients) {
     return (0,join_plans/* joinPlans */.x)(apply, await (0,run_checks/* planUpgradeWithPreflight */.Dl)(assessment, apply, clients));
 }
 
-// EXTERNAL MODULE: ./lib/core/status/purge-keys/leftover-keys.js
-var leftover_keys = __webpack_require__(78847);
-;// CONCATENATED MODULE: ./lib/core/status/purge-keys/plan.js
-
-
-
-
-
-
-
-function planPurge(name, facts, status, evidence) {
-    const { cluster } = facts.state.desired;
-    const empty = { ...(0,plan_plan/* emptyPlan */.n7)(cluster), purpose: [{ kind: 'purge-keys', hosts: [name] }] };
-    if (!cluster.valid)
-        return empty;
-    const refusal = findRefusal(name, facts, status);
-    if (refusal !== null)
-        return { ...empty, refusals: [refusal] };
-    const keys = evidence.keys.get(name);
-    if (keys?.kind !== 'known') {
-        const why = keys?.why ?? 'it was not asked';
-        const message = `The files on ${name} could not be listed: ${why}. Fix that, then run this again.`;
-        return { ...empty, refusals: [{ code: 'unknown-state', message, hosts: [name] }] };
-    }
-    const { paths } = keys.value;
-    const notes = listRemainingSecrets(name, keys.value, status);
-    if (paths.length === 0)
-        return { ...empty, notes };
-    const [server] = facts.members.apiServers;
-    const lacksSnapshot = status.datastore === 'etcd' && status.snapshot.state !== 'found';
-    const deletesNewestSnapshot = status.snapshot.state === 'found' && status.snapshot.host === name;
-    const steps = [
-        { action: 'purge-keys', host: name, paths, why: "A job on an agent must not find the cluster's keys." },
-    ];
-    if (server !== undefined && (lacksSnapshot || deletesNewestSnapshot))
-        steps.unshift({ action: 'snapshot', host: server.name, why: `The data on ${name} may be the latest backup.` });
-    return {
-        ...empty,
-        notes,
-        steps: steps.map((step, index) => ({ ...step, number: index + 1, voters: null, state: 'to-come' })),
-    };
-}
-function findRefusal(name, facts, { healthy, voters, problems }) {
-    const host = facts.host(name);
-    const [noLogin] = (0,blockers/* findClusterBlockers */.X)(facts, 'login');
-    if (noLogin !== undefined)
-        return noLogin;
-    const [staleCommit] = healthy ? [] : (0,blockers/* findClusterBlockers */.X)(facts, 'commit');
-    if (staleCommit !== undefined)
-        return staleCommit;
-    if (host?.isUp('server') || host?.isMember) {
-        const found = (0,finding/* finding */.gk)(`${name} is still a server.`, 'To finish its demotion first, run:', operations_remedy/* APPLY */.pJ);
-        return (0,finding/* findingToNotice */.jO)('still-server', { ...found, hosts: [name] });
-    }
-    if (healthy && voters?.healthy === voters?.total && host != null && (0,leftover_keys/* isOnlyAgent */.I)(host))
-        return null;
-    const problem = problems.find(({ severity, hosts }) => severity === 'error' || hosts.includes(name));
-    const place = problem?.hosts.length ? ` on ${problem.hosts.join(', ')}` : '';
-    const detail = problem ? ` (${problem.code}${place})` : '';
-    const message = `The cluster is not healthy${detail}, and a repair may need the data on ${name}. ` +
-        `Run ${(0,option_names/* commandFor */.Fw)('status')}, fix what it reports, then run this again.`;
-    return { code: 'unhealthy-cluster', message, hosts: problem?.hosts ?? [name], remedy: (0,operations_remedy/* remedyOf */.SM)(operations_remedy/* STATUS */.XQ) };
-}
-function listRemainingSecrets(name, keys, status) {
-    const messages = [];
-    if (keys.tokenFiles.length > 0) {
-        messages.push(`${name} keeps the server token in ${keys.tokenFiles.join(', ')}, ` +
-            `and that token can fetch the CA keys from a server. See ${(0,manual/* manualLink */.RV)('docs/reference/security.md#the-server-token')}.`);
-    }
-    const sharedPaths = [...keys.external];
-    const snapshotDirectory = findCustomSnapshotDirectory(status);
-    if (snapshotDirectory !== null && keys.paths.length > 0)
-        sharedPaths.push(snapshotDirectory);
-    if (sharedPaths.length > 0) {
-        messages.push(`Any snapshots or keys in ${sharedPaths.join(', ')} stay on ${name}, because other machines may share that ` +
-            'storage. If they do, unmount it there. Otherwise delete the files.');
-    }
-    if (keys.kubeconfigs.length > 0) {
-        const stays = keys.kubeconfigs.length === 1 ? 'stays' : 'stay';
-        messages.push(`${keys.kubeconfigs.join(', ')} ${stays} on ${name}, because only plain copies of the admin kubeconfig are ` +
-            "deleted. If such a file has this cluster's admin user, remove that user from it.");
-    }
-    return messages.map((message) => ({ code: 'secrets-remain', message, hosts: [name] }));
-}
-function findCustomSnapshotDirectory({ snapshot }) {
-    if (snapshot.state !== 'found')
-        return null;
-    const directory = snapshot.path.replace(/\/[^/]*$/, '');
-    return directory.endsWith('/server/db/snapshots') ? null : directory;
-}
-
+// EXTERNAL MODULE: ./lib/core/plan/inputs/former-hosts.js
+var former_hosts = __webpack_require__(182);
 // EXTERNAL MODULE: ./lib/engine/reconcile/status/read-status.js + 13 modules
 var read_status = __webpack_require__(98821);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/purge-keys.js
@@ -50428,9 +50515,28 @@ var read_status = __webpack_require__(98821);
 
 
 
+
 async function assessPurge(options) {
-    const { facts, status, evidence } = await (0,read_status/* readHealth */.L)(options.assess, options);
+    const health = await (0,read_status/* readHealth */.L)(options.assess, options);
+    const { facts, status, evidence } = await withRemovedHost(health, options);
     return { facts, plan: planPurge(options.host, facts, status, evidence) };
+}
+async function withRemovedHost(health, { removed, hosts }) {
+    if (removed === undefined)
+        return health;
+    const { host } = removed;
+    const { state } = health.facts;
+    const observation = await hosts.observe(host);
+    const facts = new state_facts/* Facts */.A({
+        ...state,
+        desired: {
+            ...state.desired,
+            hosts: [...state.desired.hosts.filter((each) => each.host.name !== host.name), removed],
+        },
+        observed: { ...state.observed, hosts: new Map(state.observed.hosts).set(host.name, observation) },
+    });
+    const keys = new Map(observation.kind === 'reached' ? [[host.name, await hosts.listKeys(host)]] : []);
+    return { ...health, facts, evidence: { ...health.evidence, keys } };
 }
 async function executePurge(confirmed, options) {
     const outcome = new RunOutcome(options.signal);
@@ -50454,7 +50560,7 @@ async function executePurge(confirmed, options) {
     }
 }
 function listPaths({ steps }) {
-    return steps.flatMap((step) => (step.action === 'purge-keys' ? step.paths : []));
+    return steps.flatMap((step) => (step.action === 'purge-keys' ? (step.paths ?? []) : []));
 }
 async function executeInOrder({ facts, plan }, lock, outcome, options) {
     const steps = new StepTracker(plan);
@@ -50484,6 +50590,31 @@ async function executeInOrder({ facts, plan }, lock, outcome, options) {
             outcome.fail({ kind: 'step', step, reason: result.reason });
     }
     return currentPlan();
+}
+
+;// CONCATENATED MODULE: ./lib/engine/revisions/find-removed-host.js
+
+
+const MAX_COMMITS = 10_000;
+async function findLastListing(repository, fleets, host) {
+    if ((0,lists/* namesOf */.eZ)((0,fleet_fleet/* allHosts */.FD)(fleets.head)).includes(host))
+        return null;
+    const commits = await repository.firstParents(fleets.head.commit, MAX_COMMITS);
+    const read = async (index) => {
+        const commit = commits[index];
+        const { fleet } = await fleets.at(commit);
+        const names = fleet === null ? [] : (0,lists/* namesOf */.eZ)((0,fleet_fleet/* allHosts */.FD)(fleet));
+        return { names: String(names), found: fleet !== null && names.includes(host) ? { commit, fleet, host } : null };
+    };
+    const search = async (newer, older) => {
+        if (older - newer === 1)
+            return (await read(older)).found;
+        if (older - newer <= newer / 4 && (await read(newer)).names === (await read(older)).names)
+            return null;
+        const middle = Math.floor((newer + older) / 2);
+        return (await search(newer, middle)) ?? search(middle, older);
+    };
+    return commits.length < 2 ? null : search(0, commits.length - 1);
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/commands/confirmation/confirm-destructive.js
@@ -50520,16 +50651,20 @@ function refuseAsUnconfirmed(plan) {
 
 
 
+
+
 async function purgeKeys(context) {
     const { settings, io } = context;
     const host = settings.host ?? '';
-    const input = selectCluster(context, host);
+    const former = await findRemovedHost(context, host);
+    const input = selectCluster(context, host, former?.input);
     const { name } = input.desired.cluster;
     await checkSource(context);
     return (0,clients/* withClients */.B)({ ...context, inputs: [input] }, async (access) => {
         const options = {
             ...access.clients(io.wait),
             host,
+            removed: former?.entry,
             signal: io.signal,
             assess: (clients) => access.assess(input, clients),
             progress: (plan) => io.progress((0,invocation_context/* createReport */.LU)(context, [plan])),
@@ -50552,8 +50687,18 @@ async function purgeKeys(context) {
         };
     });
 }
-function selectCluster(context, host) {
-    const input = findClusterOfHost(context);
+async function findRemovedHost({ repository, fleets, inputs }, host) {
+    const listing = await findLastListing(repository, fleets, host);
+    if (listing === null)
+        return undefined;
+    for (const input of inputs) {
+        const entry = (0,former_hosts/* withFormerHosts */.N)(input, fleets.head, listing).desired.hosts.find((each) => each.host.name === host);
+        if (entry !== undefined)
+            return { input, entry };
+    }
+    return undefined;
+}
+function selectCluster(context, host, input = findClusterOfHost(context)) {
     if (input.desired.cluster.servers.includes(host))
         throw new errors/* UserError */.yo(`${host} is declared as a server, and needs its keys. Choose an agent that ${(0,option_names/* commandFor */.Fw)('status')} names.`);
     requireManagedAndNamed(context, input);
@@ -51279,8 +51424,8 @@ var settings_settings = __webpack_require__(19633);
 var progress_progress = __webpack_require__(95175);
 // EXTERNAL MODULE: ./lib/engine/commands/progress/progress-log.js
 var progress_log = __webpack_require__(36213);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 64 modules
-var dispatch = __webpack_require__(89916);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 65 modules
+var dispatch = __webpack_require__(93506);
 // EXTERNAL MODULE: ./lib/adapters/git/refs.js
 var refs = __webpack_require__(17949);
 // EXTERNAL MODULE: ./lib/core/report/verdict.js
@@ -52065,7 +52210,7 @@ class Progress {
 /* harmony import */ var _core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81042);
 /* harmony import */ var _engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(10431);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22574);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39788);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91612);
 
 
@@ -52126,8 +52271,8 @@ __webpack_require__.d(__webpack_exports__, {
 var command_properties = __webpack_require__(79785);
 // EXTERNAL MODULE: ./lib/core/plan/inputs/former-hosts.js
 var former_hosts = __webpack_require__(182);
-// EXTERNAL MODULE: ./lib/core/plan/make-plan.js + 6 modules
-var make_plan = __webpack_require__(18992);
+// EXTERNAL MODULE: ./lib/core/plan/make-plan.js + 8 modules
+var make_plan = __webpack_require__(97476);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(22672);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/match-record.js

@@ -5,6 +5,7 @@ import { TestUser } from '../helpers/test-user.js';
 import type { UnreachableFleet } from '../helpers/unreachable-fleet.js';
 import { unwrapped, type Workstation } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
+import { leftoverKeys } from './leftover-keys.js';
 import { INVENTORY, NewUser } from './new-user.js';
 import { hasReceived, recordSessions } from './received.js';
 import { stages } from './scenario.js';
@@ -126,4 +127,21 @@ stage("no command so far, nor drift, a dry run or a refused move, sends the agen
   // The adoption has sent this line in base64, which shows that the search works.
   expect(await hasReceived(agent, 'ExecCondition=/bin/sh /etc/github-runner')).toBe(true);
   for (const secret of [fleet.cluster.token, S3_KEY]) expect(await hasReceived(agent, secret), secret).toBe(false);
+});
+
+stage('with an agent token, the demoted server has no CA key left, and can be promoted again', async () => {
+  await fleet.machine('mini-2').run('umount /var/lib/rancher/k3s/server');
+  const moves = [
+    ['mini-1', 'mini-2'],
+    ['mini-2', 'mini-1'],
+  ];
+  for (const [agent, server] of moves) {
+    const { code, stdout, stderr } = await user.run(['apply', '--yes']);
+    expect(code, stdout + stderr).toBe(0);
+    expect.soft(unwrapped(stdout)).not.toMatch(/keys stay|server token/);
+    expect(await fleet.voters(server)).toEqual([server]);
+    expect(await fleet.ready(server)).toEqual(['mini-1', 'mini-2']);
+    expect.soft(await leftoverKeys(fleet, 'k3s-ansible', agent, server)).toBe('');
+    await user.git('revert', '--no-edit', 'HEAD');
+  }
 });

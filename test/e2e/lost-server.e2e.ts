@@ -4,10 +4,11 @@ import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import type { Node } from '../test-fleet/tools/tool.js';
 import { type Operator, POWER_LOSS, READ_ONLY_DISK, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { expectAsProvisioned, fileTimes } from './host-state.js';
+import { leftoverKeys } from './leftover-keys.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { addAgent } from './playbook-advice.js';
 import { preflightFaults } from './preflight-faults.js';
-import { SERVER_START, stages } from './scenario.js';
+import { expectResult, SERVER_START, stages } from './scenario.js';
 
 // One fleet with a blocked move, a renamed server, a lost machine and a killed run.
 
@@ -89,6 +90,16 @@ if (inject('isFullSuite')) {
     expect(await managed.apply(roles)).toMatch(/exit 0$/);
     expect(await fleet.voters()).toEqual(servers);
     expect(await fleet.ready()).toEqual(servers);
+  });
+
+  stage('purge-keys leaves no key on the host that left', async () => {
+    const roles: Roles = { 'mini-3': 'gone', 'mini-4': 'server' };
+    const scan = () => leftoverKeys(fleet, tool, 'mini-3', 'mini-1');
+    expect(await scan()).toMatch(/server-ca\.key/);
+    const inputs = { mode: 'purge-keys', host: fleet.calls('mini-3') };
+    const [{ name }] = JSON.parse((await managed.dispatch(roles, inputs)).outputs.plan).clusters;
+    expectResult(await managed.dispatch(roles, { ...inputs, confirm: name }), 'applied');
+    expect(await scan()).toBe('');
   });
 
   stage('the host that left is added again as an agent', async () => {

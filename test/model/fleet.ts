@@ -147,6 +147,8 @@ export interface State {
   readonly hasAliases?: boolean;
   /** Members and Nodes have addresses that the inventory does not know. */
   readonly isOnMesh?: boolean;
+  /** The servers have an `agent-token`, with which the agents join. */
+  readonly hasAgentToken?: boolean;
   /** k3s keeps running after its member's removal, as v1.34.1 does. Otherwise it exits. */
   readonly outlivesRemoval?: boolean;
   /** This k3s release exits at every start, before its kubelet has reported its version. */

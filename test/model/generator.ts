@@ -233,6 +233,7 @@ export const sequence = fc.record({
   hasOnlyServers: fc.constantFrom(false, false, false, false, true),
   /** Only under systemd. */
   settings: fc.option(settingEvents, { freq: 2 }),
+  agentToken: fc.boolean(),
 });
 
 export type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;

@@ -15,6 +15,7 @@ import {
   hostnameOf,
   identityOf,
   isActive,
+  isHealthy,
   isOperable,
   machineAt,
   machineOf,
@@ -148,6 +149,9 @@ export function checkStep({ step: { action }, machine: host, before, after }: Ef
     throw new Violation('harm', `${name} replaces a working virtual address`);
   if (action === 'set-datastore-aside' && votersOf(before, 0).some(({ id }) => id === data?.member))
     throw new Violation('harm', `${name} moves the datastore of a voter`);
+  const isServedByAll = votersOf(before, 0).every((voter) => voter.host !== host && isHealthy(before, 0, voter));
+  if (action === 'purge-keys' && before !== after && !(before.hasAgentToken && isServedByAll && data === null))
+    throw new Violation('harm', `${name} deletes an archive that may be needed`);
   if (action !== 'reset-cluster' || before === after) return;
   if (data !== null && identityOf(before, data.cluster) !== 0)
     throw new Violation('second cluster', `${name} uses the datastore of another cluster`);

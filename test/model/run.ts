@@ -290,6 +290,7 @@ function observeNode(state: State, name: string): ReachedHost {
     tombstone: known(machine.tombstone),
     datastore: known(machine.data === null ? 'none' : machine.data.sqlite ? 'sqlite' : 'etcd'),
     token: known(machine.token),
+    hasAgentToken: machine.data === null ? undefined : state.hasAgentToken === true,
     trustedCa: machine.agent === 'absent' || isUnanswered ? undefined : authorityOf(machine.trusts),
     serverCa: machine.data === null ? undefined : authorityOf(identityOf(state, machine.data.cluster)),
     hasStaleJoinUrl: machine.systemd === true && isActive(machine.agent) && machine.dialled?.host !== machine.join,

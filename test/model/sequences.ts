@@ -68,6 +68,7 @@ export function worldOf(
     adopted = true,
     aliases = false,
     mesh = false,
+    agentToken = false,
     version = undefined as string | undefined,
   } = {},
 ): World {
@@ -78,6 +79,7 @@ export function worldOf(
     [!adopted, 'before adoption', (state) => events.beforeAdoption(state, inventory)],
     [aliases, 'with aliases', (state) => ({ ...state, hasAliases: true })],
     [mesh, 'on a mesh', (state) => withTlsSan({ ...state, isOnMesh: true }, servers[0])],
+    [agentToken, 'with an agent token', (state) => ({ ...state, hasAgentToken: true })],
     [systemd, 'under systemd', (state) => named('-').reduce(events.wipe, state)],
     [sqlite && servers.length === 1, 'on SQLite', (state) => events.onSqlite(state, 'n1')],
     [virtual && systemd, 'behind a load balancer', events.behindLoadBalancer],

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Finds, and on request deletes, the keys and data that a former server has left on an agent. Needs directories.sh.
+# Finds, and on request deletes, the keys and data that a former server has left on its host. Needs directories.sh.
 #
 # The arguments are `list` or `purge`, the data directory, and then any of these:
 #   admin:PATH      where k3s wrote the admin kubeconfig

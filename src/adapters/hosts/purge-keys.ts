@@ -1,5 +1,5 @@
 // Calls purge-keys.sh and reads its output, for both runtimes. That script finds the cluster's keys and data that a
-// former server has left on an agent, and deletes them for the command `purge-keys`.
+// former server has left on its host, and deletes them.
 
 import { type Known, known, unknown } from '#core/state/observed/known.js';
 import type { LeftoverKeys } from '#core/state/purge-keys.js';

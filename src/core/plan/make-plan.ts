@@ -21,11 +21,12 @@ import type { PlanInput } from './inputs/plan-inputs.js';
 import { withFixesOfRefusedApply } from './next-apply/plan-next-apply.js';
 import { listPossibleRestarts } from './next-apply/possible-restarts.js';
 import { isConverged } from './next-steps.js';
+import { deletedKeysNotes, leftoverKeysNotes } from './notes/former-servers.js';
 import { assumedJoinNotes } from './notes/join-urls.js';
 import { lostHostNotes, skippedServerNotes } from './notes/lost-hosts.js';
 import { pendingNotes } from './notes/pending-work.js';
 import { provisioningNotes } from './notes/playbooks.js';
-import { collectStateNotes, demotionNotes } from './notes/state-notes.js';
+import { collectStateNotes } from './notes/state-notes.js';
 import { computeImpact } from './outline/impact.js';
 import { observedChanges } from './outline/observed-changes.js';
 import { computePurpose } from './outline/purpose.js';
@@ -126,7 +127,8 @@ function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[
     ...skippedServerNotes(atEnd),
     ...pendingNotes(atEnd),
     ...provisioningNotes(atStart),
-    ...demotionNotes(atStart, steps),
+    ...deletedKeysNotes(steps),
+    ...leftoverKeysNotes(atStart, steps),
   ];
 }
 

@@ -8,6 +8,7 @@ import type { MaintenanceRecord, WayBack } from '#core/operations/restart-record
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { storedWork } from './lost-hosts/deferred-work.js';
+import { hasAgentToken } from './purge-keys.js';
 import { findNodeAwaitingWorkloads, isDown, listTriedReleases } from './upgrade/progress.js';
 
 /** What one run has seen of one cluster. These types are a stored format, so their keys must not change. */
@@ -22,6 +23,7 @@ export interface StateRecord {
   readonly maintenance?: Pick<MaintenanceRecord, 'mode' | 'target' | 'usesCommand'> | undefined;
   /** The path of the backup is left out, because it may come from an encrypted variable. */
   readonly wayBack?: Omit<WayBack, 'backup'> | undefined;
+  readonly hasAgentToken?: boolean | undefined;
   /** By inventory name. */
   readonly nodes: ReadonlyMap<string, NodeRecord>;
 }
@@ -62,6 +64,7 @@ export function recordState(facts: Facts, hasBlocker: (host: HostFacts) => boole
       usesCommand: maintenance.usesCommand,
     },
     wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
+    hasAgentToken: hasAgentToken(facts),
     nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host, hasBlocker(host))])),
   };
 }

@@ -4,7 +4,8 @@
 import { sleptFromNow } from '#adapters/os/running-time.js';
 import type { Note } from '#core/operations/refusal.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
-import type { Facts } from '#core/state/facts.js';
+import type { DesiredHost } from '#core/state/desired.js';
+import { Facts } from '#core/state/facts.js';
 import { planPurge } from '#core/status/purge-keys/plan.js';
 import type { Assessment } from './assess/assess.js';
 import type { Clients } from './clients.js';
@@ -14,7 +15,7 @@ import { RunLock } from './executor/run-lock.js';
 import { RunOutcome } from './executor/run-outcome.js';
 import type { StepContext } from './executor/step-context.js';
 import { StepTracker } from './executor/step-tracker.js';
-import { readHealth } from './status/read-status.js';
+import { type Health, readHealth } from './status/read-status.js';
 
 interface Purge {
   /** The state that the plan was made from. */
@@ -23,16 +24,37 @@ interface Purge {
 }
 
 export interface PurgeOptions extends Clients, Pick<ApplyOptions, 'signal' | 'progress'> {
-  /** The inventory name of the agent. */
+  /** The inventory name. */
   readonly host: string;
+  /** Set if the inventory no longer lists the host: its entry in an earlier commit. */
+  readonly removed?: DesiredHost | undefined;
   /** Observes the cluster through the given clients. */
   readonly assess: (clients: Clients) => Promise<Assessment>;
 }
 
 /** Observes the cluster and plans the purge. Writes nothing. */
 export async function assessPurge(options: PurgeOptions): Promise<Purge> {
-  const { facts, status, evidence } = await readHealth(options.assess, options);
+  const health = await readHealth(options.assess, options);
+  const { facts, status, evidence } = await withRemovedHost(health, options);
   return { facts, plan: planPurge(options.host, facts, status, evidence) };
+}
+
+/** A removed host has no part in the cluster's status, so it is observed apart from it. */
+async function withRemovedHost(health: Health, { removed, hosts }: PurgeOptions): Promise<Health> {
+  if (removed === undefined) return health;
+  const { host } = removed;
+  const { state } = health.facts;
+  const observation = await hosts.observe(host);
+  const facts = new Facts({
+    ...state,
+    desired: {
+      ...state.desired,
+      hosts: [...state.desired.hosts.filter((each) => each.host.name !== host.name), removed],
+    },
+    observed: { ...state.observed, hosts: new Map(state.observed.hosts).set(host.name, observation) },
+  });
+  const keys = new Map(observation.kind === 'reached' ? [[host.name, await hosts.listKeys(host)]] : []);
+  return { ...health, facts, evidence: { ...health.evidence, keys } };
 }
 
 /** Deletes the confirmed files if a new observation under the lock still allows that. */
@@ -58,7 +80,7 @@ export async function executePurge(confirmed: Purge, options: PurgeOptions): Pro
 }
 
 function listPaths({ steps }: ClusterPlan): readonly string[] {
-  return steps.flatMap((step) => (step.action === 'purge-keys' ? step.paths : []));
+  return steps.flatMap((step) => (step.action === 'purge-keys' ? (step.paths ?? []) : []));
 }
 
 /** Executes the snapshot, if the plan has one, and then the deletion. Returns the plan with their states and notes. */

@@ -63,6 +63,21 @@ test.each([
   });
 });
 
+test.each([
+  ['K10ab::node:limited\n', true],
+  ['K10ab::server:hush\n', false],
+  ['K10ab::node:hush\n', false],
+  [null, undefined],
+])('a server with the agent token %j has a separate one: %s', async (agentToken, hasAgentToken) => {
+  const folder = await emptyFolder();
+  await mkdir(`${folder}/server`);
+  await writeFile(`${folder}/server/token`, 'K10ab::server:hush\n');
+  if (agentToken !== null) await writeFile(`${folder}/server/agent-token`, agentToken);
+  const output = await command('sh', ['-c', `${WITH_SHA256SUM}${nodeFactsFunction()}node_facts "$0"`, folder]);
+  expect(parseNodeFacts(output).hasAgentToken).toBe(hasAgentToken);
+  expect(output).not.toMatch(/hush|limited/);
+});
+
 test("a promotion needs the peer's custom snapshot directory", async () => {
   const directory = `${await emptyFolder()}/snapshots`;
   const [agent, peer] = [

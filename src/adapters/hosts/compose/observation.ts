@@ -88,6 +88,7 @@ export function buildObservation(host: Host, project: Project, probeOutput: stri
     tombstone,
     token:
       all.length === 0 ? unknown('the host has no k3s container to inspect') : known(all.some((each) => each.token)),
+    hasAgentToken: probe.server.hasAgentToken,
     nodePasswords: listNodePasswords(all, probe),
     storage: whyUnknown === null && all.length > 0 ? observeStorage(project, services) : undefined,
     dataDir: CONTAINER_DATA_DIR,

@@ -77,9 +77,10 @@ export function volumeProbeScript(source: string, image: string | null, service:
 
 /** What the probe has found in one container, or in the server's volume. */
 export interface Probe {
-  // The first seven fields have the same meaning as in `ReachedHost`.
+  // The first eight fields have the same meaning as in `ReachedHost`.
   readonly trustedCa: string | undefined;
   readonly serverCa: string | undefined;
+  readonly hasAgentToken: boolean | undefined;
   readonly trustedBundle?: CaBundle | undefined;
   readonly serverBundle?: CaBundle | undefined;
   readonly firstExpiry: Certificate | undefined;
@@ -120,7 +121,7 @@ export function parseProbe(role: Role | 'volume', text: string): Probe {
   const processes = lines.filter((line) => line.startsWith('runs '));
   const valuesOf = (key: string): readonly string[] => valuesIn(lines, key).map((value) => value.trim());
   const facts = lines.join('\n');
-  const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
+  const { trustedCa, serverCa, hasAgentToken, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
   // Linux reports a start time in hundredths of a second since boot.
   const ageSeconds = uptimeSeconds - Number(valuesOf('started')[0]) / 100;
   const k3s = processes.some((line) => line.includes('k3s'));
@@ -128,6 +129,7 @@ export function parseProbe(role: Role | 'volume', text: string): Probe {
   return {
     trustedCa,
     serverCa,
+    hasAgentToken,
     time,
     ...bundlesIn(facts),
     firstExpiry:

@@ -1,4 +1,4 @@
-// Lists and deletes the cluster keys that a former server has left on a Compose agent. The shared script,
+// Lists and deletes the cluster keys that a former server has left on a Compose host. The shared script,
 // ../purge-keys.sh, runs in a temporary container that has the server's volumes.
 
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
@@ -50,19 +50,21 @@ async function runOnServerFiles(
 ): Promise<Known<LeftoverKeys>> {
   const { server, agent } = project.containers;
   const error = project.dockerError ?? project.composeError;
-  if (error !== null || agent === null) return unknown(error ?? 'the host has no agent container');
+  // A server that was removed from the cluster has never had an agent's container.
+  const container = agent ?? server;
+  if (error !== null || container === null) return unknown(error ?? 'the host has no k3s container');
   const location = locateDatastore(project);
   if (location.kind === 'none') return known(NO_LEFTOVER_KEYS);
   if (location.kind === 'unreadable') return unknown(`the volume ${location.source} depends on a variable`);
   const enter =
-    location.kind === 'volume' ? `in_volume ${quote(location.source)}` : `in_container ${(server ?? agent).id}`;
-  const token = `"token:$(variable ${agent.id} K3S_TOKEN_FILE)"`;
+    location.kind === 'volume' ? `in_volume ${quote(location.source)}` : `in_container ${(server ?? container).id}`;
+  const token = `"token:$(variable ${container.id} K3S_TOKEN_FILE)"`;
   const lines: string[] = [];
   // The admin kubeconfig is in the server container's own file system, which a temporary container cannot mount.
   if (server && confirmed === null) lines.push(`list_kubeconfig ${server.id}`);
   if (server && confirmed?.includes(ADMIN_KUBECONFIG)) lines.push(`empty_kubeconfig ${server.id} || exit 1`);
   const access = confirmed === null ? ':ro' : '';
-  lines.push(`${enter} '${access}' ${quote(agent.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
+  lines.push(`${enter} '${access}' ${quote(container.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
   const seconds = confirmed === null ? LIST_SECONDS : PURGE_SECONDS;
   return parseKeys(await runInProject(own, FUNCTIONS + lines.join('\n'), seconds));
 }

@@ -66,7 +66,7 @@ export const compose: Runtime = {
       case 'undo-reset':
         return changeDatastore(own, step);
       case 'purge-keys':
-        return purgeKeys(own, step.paths, observed);
+        return purgeKeys(own, step.paths ?? [], observed);
       default:
         return inspectAndExecute(own, step, observed, template);
     }

@@ -27,6 +27,10 @@ print_certificates() {
   for certificate in "$TRUSTED_CA" "$SERVER_CA"; do print_certificates "$1" "$certificate" all || true; done
   sha256sum <"$1/$TRUSTED_CA" | sed 's/^/trusted-ca /'
   sha256sum <"$1/$SERVER_CA" | sed 's/^/server-ca /'
+  # A token has the form K10CAHASH::USER:PASSWORD. Without a separate agent token, k3s links the two files.
+  if read -r server_token <"$1/server/token" && read -r agent_token <"$1/server/agent-token"; then
+    if [ "${server_token#*::*:}" = "${agent_token#*::*:}" ]; then echo 'agent-login shared'; else echo 'agent-login own'; fi
+  fi
   # Any other address may be an operator's edit that names a load balancer.
   sed -nE 's,.*server"?: *"?https://(127\.0\.0\.1|\[::1\]):([0-9]+).*,api-port \2,p' \
     "${K3S_KUBECONFIG_OUTPUT:-/etc/rancher/k3s/k3s.yaml}"

@@ -8,6 +8,7 @@ export interface NodeFacts {
   /** The SHA-256 of the CA that the node trusts, and of the one that it serves with as a server. */
   readonly trustedCa: string | undefined;
   readonly serverCa: string | undefined;
+  readonly hasAgentToken: boolean | undefined;
   /** The port in the admin kubeconfig, which a server writes at each start. */
   readonly apiPort: number | undefined;
   /** In milliseconds since 1970, rounded down to a second. */
@@ -28,6 +29,7 @@ export function parseNodeFacts(output: string): NodeFacts {
   return {
     trustedCa: field('trusted-ca'),
     serverCa: field('server-ca'),
+    hasAgentToken: field('agent-login') === undefined ? undefined : field('agent-login') === 'own',
     apiPort: Number(field('api-port')) || undefined,
     time: Number(field('time')) * 1000 || undefined,
     uptimeSeconds: Number(field('uptime')),

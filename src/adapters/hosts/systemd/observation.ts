@@ -62,7 +62,7 @@ export function buildObservation(machine: Machine): ReachedHost {
   const hasToken = [join.token, flag('token'), flag('token-file')].some((each) => each !== null) || exists('token');
   const services = { server: observeService(machine, 'server'), agent: observeService(machine, 'agent') };
   const differences = listGuardDifferences(machine);
-  const { trustedCa, serverCa, time } = factsOf(machine);
+  const { trustedCa, serverCa, hasAgentToken, time } = factsOf(machine);
   return {
     kind: 'reached',
     services: machine.systemd === null ? unknown('systemd is not responding') : known(services),
@@ -98,6 +98,7 @@ export function buildObservation(machine: Machine): ReachedHost {
     hasUnmigratedSqlite: hasUnmigratedSqlite(exists),
     tombstone: knownIfRoot(exists(DATASTORE_PATHS.tombstone)),
     token: knownIfRoot(hasToken),
+    hasAgentToken,
     nodePasswords: user === 'root' ? listNodePasswords(machine) : undefined,
     hasPods: files.has('pods'),
     obstacle: explainUnchangeable(machine) ?? describeFullDisk(machine, services.server),

@@ -1,4 +1,4 @@
-// Lists and deletes the cluster keys that a former server has left on a systemd agent. ../purge-keys.sh does both.
+// Lists and deletes the cluster keys that a former server has left on a systemd host. ../purge-keys.sh does both.
 
 import type { Known } from '#core/state/observed/known.js';
 import type { LeftoverKeys } from '#core/state/purge-keys.js';

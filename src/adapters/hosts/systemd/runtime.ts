@@ -149,7 +149,7 @@ async function executeAction(
     case 'clean-agent':
       return cleanAgent(machine, await templateFor('agent'), step.flags);
     case 'purge-keys':
-      return purgeKeys(machine, step.paths);
+      return purgeKeys(machine, step.paths ?? []);
     case 'protect-secrets':
       return protectSecrets(machine);
     case 'write-role':

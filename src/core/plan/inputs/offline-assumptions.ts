@@ -63,7 +63,8 @@ export function assumeBase(desired: Desired, rollsOut = false, recorded?: Record
   const observe = (entry: DesiredHost): ReachedHost | Unreachable => {
     if (!isUp(entry.host)) return observationIfAddressTaken(entry) ?? LOST;
     const obstacle = hasFault(entry.host, 'blocked') ? ASSUMED : null;
-    return { ...assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)), obstacle };
+    const assumed = assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host));
+    return { ...assumed, obstacle, hasAgentToken: recorded?.hasAgentToken };
   };
   const responding = hosts.filter(({ host, before }) => before?.role === 'server' && works(host));
   return {

@@ -5,8 +5,6 @@ import { listHostsWithOrphanedGuards } from '#core/diagnosis/outage/orphaned-gua
 import { buildClusterConditionNotes, buildHostConditionNotes } from '#core/diagnosis/views/notes.js';
 import { parseK3sVersion } from '#core/fleet/k3s-version.js';
 import type { Note } from '#core/operations/refusal.js';
-import { purgeKeys, quoteCommands } from '#core/operations/remedy.js';
-import type { Step } from '#core/operations/step.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { hostsToContact } from '#core/state/desired.js';
 import { Facts } from '#core/state/facts.js';
@@ -123,24 +121,4 @@ function keyRotationNotes({ desired }: ClusterState, hosts: readonly HostFacts[]
     (names) =>
       `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`,
   );
-}
-
-/**
- * A demotion deletes nothing, so the cluster's CA keys stay on a host that then runs other people's jobs. `facts`
- * precedes the steps.
- */
-export function demotionNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
-  // An interrupted run may have set the datastore aside already.
-  const isResumed = (host: HostFacts): boolean =>
-    host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
-  const demoting = steps.filter(({ action, host: name }) => {
-    const host = facts.host(name);
-    return host?.desiredRole === 'agent' && (action === 'set-datastore-aside' || isResumed(host));
-  });
-  const hosts = [...new Set(demoting.map(({ host }) => host))];
-  const [first] = hosts;
-  if (first === undefined) return [];
-  const command = quoteCommands(purgeKeys(hosts.length === 1 ? first : 'HOST'));
-  const message = `The CA keys stay on ${hosts.join(', ')} until you run ${command}.`;
-  return [{ code: 'leftover-keys', message, hosts }];
 }

@@ -9,6 +9,7 @@ import { fence } from '../etcd/member-removal.js';
 import { snapshotFirst } from '../etcd/snapshot.js';
 import { type HostPlan, proceed, SETTLE_AFTER_START, step } from '../host-plan.js';
 import { chooseConfigPeer } from './config-peers.js';
+import { deleteKeysSteps } from './delete-keys.js';
 import { asStepFlags, roleFlags } from './flags.js';
 import { metadataBeforeStart } from './node-metadata.js';
 import { computeServerPosition } from './server-position.js';
@@ -35,8 +36,13 @@ export function switchRole(facts: Facts, host: HostFacts): HostPlan {
     return proceed(steps);
   }
 
-  steps.push(...cleanNodeSteps(host, desiredRole));
-  if (needsConfiguration(facts, host, desiredRole)) steps.push(...configureSteps(facts, host, desiredRole));
+  const cleaning = cleanNodeSteps(host, desiredRole);
+  const configuration = needsConfiguration(facts, host, desiredRole) ? configureSteps(facts, host, desiredRole) : [];
+  const deletion = deleteKeysSteps(facts, host);
+  // The configuration reads the tokens that are deleted. Until the Node is cleaned, it shows a run that resumes the
+  // demotion that the deletion is due.
+  if (deletion.length > 0) steps.push(...configuration, ...deletion, ...cleaning);
+  else steps.push(...cleaning, ...configuration);
   steps.push(...startSteps(facts, host, desiredRole));
   return proceed(steps);
 }

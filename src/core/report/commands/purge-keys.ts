@@ -31,5 +31,7 @@ export function summarizePurge(report: RunReport, goal: PurgeGoal, plan: Cluster
 
 /** Lists every path that is deleted, because the operator confirms this list. */
 export function purgedPathBlocks({ steps }: ClusterPlan): readonly Block[] {
-  return steps.flatMap((step) => (step.action === 'purge-keys' ? { kind: 'preformatted', lines: step.paths } : []));
+  return steps.flatMap((step) =>
+    step.action === 'purge-keys' && step.paths ? { kind: 'preformatted', lines: step.paths } : [],
+  );
 }

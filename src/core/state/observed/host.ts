@@ -301,6 +301,8 @@ export interface ReachedHost {
   readonly needsJoinUrlFile?: boolean;
   /** Whether a join token is configured. */
   readonly token: Known<boolean>;
+  /** The server has stored an agent token that differs from its own. Undefined if it lacks either file. */
+  readonly hasAgentToken?: boolean | undefined;
   /** The port on which this host's server accepts nodes; undefined if it has no server or the port is not known. */
   readonly apiPort?: number | undefined;
 

@@ -10,12 +10,13 @@ import { APPLY, remedyOf, STATUS } from '#core/operations/remedy.js';
 import type { Step } from '#core/operations/step.js';
 import { type ClusterPlan, emptyPlan } from '#core/plan/plan.js';
 import type { Facts } from '#core/state/facts.js';
+import type { HostFacts } from '#core/state/host-facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
 import type { LeftoverKeys } from '#core/state/purge-keys.js';
 import type { ClusterStatus } from '../status-json.js';
 import { isOnlyAgent } from './leftover-keys.js';
 
-/** Plans `purge-keys` for a host that the inventory declares as an agent. */
+/** Plans `purge-keys` for a host that the inventory declares as an agent, or no longer lists. */
 export function planPurge(name: string, facts: Facts, status: ClusterStatus, evidence: StatusEvidence): ClusterPlan {
   const { cluster } = facts.state.desired;
   const empty: ClusterPlan = { ...emptyPlan(cluster), purpose: [{ kind: 'purge-keys', hosts: [name] }] };
@@ -29,7 +30,7 @@ export function planPurge(name: string, facts: Facts, status: ClusterStatus, evi
     return { ...empty, refusals: [{ code: 'unknown-state', message, hosts: [name] }] };
   }
   const { paths } = keys.value;
-  const notes = listRemainingSecrets(name, keys.value, status);
+  const notes = listRemainingSecrets(name, keys.value, findSnapshotDirectory(status));
   if (paths.length === 0) return { ...empty, notes };
   const [server] = facts.members.apiServers;
   const lacksSnapshot = status.datastore === 'etcd' && status.snapshot.state !== 'found';
@@ -53,11 +54,16 @@ function findRefusal(name: string, facts: Facts, { healthy, voters, problems }: 
   // In a stale clone, the inventory may call a server an agent.
   const [staleCommit] = healthy ? [] : findClusterBlockers(facts, 'commit');
   if (staleCommit !== undefined) return staleCommit;
-  if (host?.isUp('server') || host?.isMember) {
-    const found = finding(`${name} is still a server.`, 'To finish its demotion first, run:', APPLY);
+  const isRemoved = host?.desiredRole === 'nobody';
+  if (host?.isMember || (host?.isUp('server') && !isRemoved)) {
+    const fix = `To finish its ${isRemoved ? 'removal' : 'demotion'} first, run:`;
+    const found = finding(`${name} is still a server.`, fix, APPLY);
     return findingToNotice('still-server', { ...found, hosts: [name] });
   }
-  if (healthy && voters?.healthy === voters?.total && host != null && isOnlyAgent(host)) return null;
+  if (healthy && voters?.healthy === voters?.total && host != null) {
+    if (isRemoved) return checkRemovedHost(facts, host);
+    if (isOnlyAgent(host)) return null;
+  }
   const problem = problems.find(({ severity, hosts }) => severity === 'error' || hosts.includes(name));
   const place = problem?.hosts.length ? ` on ${problem.hosts.join(', ')}` : '';
   const detail = problem ? ` (${problem.code}${place})` : '';
@@ -67,8 +73,27 @@ function findRefusal(name: string, facts: Facts, { healthy, voters, problems }: 
   return { code: 'unhealthy-cluster', message, hosts: problem?.hosts ?? [name], remedy: remedyOf(STATUS) };
 }
 
+/** A removed machine may have another use by now, so it must be as the removal of a former server leaves it. */
+function checkRemovedHost({ members }: Facts, host: HostFacts): Refusal | null {
+  const { name, observation } = host;
+  if (observation?.kind === 'unreachable')
+    return { code: 'unreachable', message: `fleet-role cannot reach ${name}. ${observation.message}`, hosts: [name] };
+  let doubt = host.unknownState;
+  if (host.current?.clusterId !== members.identity)
+    doubt ??= 'it has no record of having been a server of this cluster';
+  if (!host.hasFenceFile || host.runningRole !== null || host.hasServerData)
+    doubt ??= 'it is not as its removal left it';
+  if (doubt === null) return null;
+  const message = `fleet-role deletes nothing on ${name}, because ${doubt}. If nothing else uses the machine, wipe its disk.`;
+  return { code: 'unknown-state', message, hosts: [name] };
+}
+
 /** Notes about the files that stay on the host, and still give control of the cluster after the purge. */
-function listRemainingSecrets(name: string, keys: LeftoverKeys, status: ClusterStatus): readonly Note[] {
+export function listRemainingSecrets(
+  name: string,
+  keys: LeftoverKeys,
+  snapshotDirectory: string | undefined,
+): readonly Note[] {
   const messages: string[] = [];
   if (keys.tokenFiles.length > 0) {
     messages.push(
@@ -77,8 +102,8 @@ function listRemainingSecrets(name: string, keys: LeftoverKeys, status: ClusterS
     );
   }
   const sharedPaths = [...keys.external];
-  const snapshotDirectory = findCustomSnapshotDirectory(status);
-  if (snapshotDirectory !== null && keys.paths.length > 0) sharedPaths.push(snapshotDirectory);
+  const isCustom = snapshotDirectory !== undefined && !snapshotDirectory.endsWith('/server/db/snapshots');
+  if (isCustom && keys.paths.length > 0) sharedPaths.push(snapshotDirectory);
   if (sharedPaths.length > 0) {
     messages.push(
       `Any snapshots or keys in ${sharedPaths.join(', ')} stay on ${name}, because other machines may share that ` +
@@ -95,9 +120,7 @@ function listRemainingSecrets(name: string, keys: LeftoverKeys, status: ClusterS
   return messages.map((message) => ({ code: 'secrets-remain', message, hosts: [name] }));
 }
 
-/** The directory of the cluster's newest snapshot; null if that is k3s's default, or if no snapshot was found. */
-function findCustomSnapshotDirectory({ snapshot }: ClusterStatus): string | null {
-  if (snapshot.state !== 'found') return null;
-  const directory = snapshot.path.replace(/\/[^/]*$/, '');
-  return directory.endsWith('/server/db/snapshots') ? null : directory;
+/** The directory of the cluster's newest snapshot, if one was found. */
+function findSnapshotDirectory({ snapshot }: ClusterStatus): string | undefined {
+  return snapshot.state === 'found' ? snapshot.path.replace(/\/[^/]*$/, '') : undefined;
 }

@@ -4,8 +4,8 @@ import { findLikeliestLine } from '#adapters/hosts/probes/logs.js';
 import type { Note } from '#core/operations/refusal.js';
 import { expectsRunningService } from '#core/operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '#core/plan/notes/after-failure.js';
+import { leftoverKeysNotes } from '#core/plan/notes/former-servers.js';
 import { failedMigrationNotes } from '#core/plan/notes/sqlite-migration.js';
-import { demotionNotes } from '#core/plan/notes/state-notes.js';
 import { failedBeforeStart } from '#core/plan/restart/maintenance/roll-back.js';
 import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
 import { findStoppedHosts } from '#core/plan/role-change/rollback.js';
@@ -76,9 +76,9 @@ function isMaintenanceProgress({ code }: Note): boolean {
 }
 
 /**
- * After a run that finished, names what is left to the operator: the keys on demoted hosts, and pods without a node.
+ * After a run that finished, names what is left to the operator: the keys on former servers, and pods without a node.
  */
 export async function noteRemainingWork({ view, steps, preflight, notes, options }: ClusterRun): Promise<void> {
-  notes.push(...demotionNotes(view.start.facts, steps.started));
+  notes.push(...leftoverKeysNotes(view.start.facts, steps.started));
   notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
 }

@@ -15,7 +15,7 @@ import { waitFor } from '#adapters/os/wait.js';
 import type { Host } from '#core/fleet/fleet.js';
 import { commandFor } from '#core/messages/option-names.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
-import { type Step, stopsIdleService } from '#core/operations/step.js';
+import { type Action, type Step, stopsIdleService } from '#core/operations/step.js';
 import { stopsService } from '#core/operations/step-properties.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
@@ -54,8 +54,10 @@ interface ClusterLists {
 /** How often the other servers are asked for the `ClusterLists` before the step is rejected. */
 const LIST_READS = { attempts: 4, pauseSeconds: 5 };
 
+const REMOVALS: readonly Action[] = ['remove-member', 'delete-node', 'set-datastore-aside', 'purge-keys'];
+
 export function needsAuthorization(step: Step): boolean {
-  return ['remove-member', 'delete-node', 'set-datastore-aside'].includes(step.action) || takesServerDown(step);
+  return REMOVALS.includes(step.action) || takesServerDown(step);
 }
 
 function takesServerDown(step: Step): boolean {
@@ -225,7 +227,7 @@ function isRemovalRequested(evidence: Evidence): boolean {
   return isRollingBack(evidence) && findWorkingServer(evidence) === null;
 }
 
-/** A datastore may be set aside only if no current member can be running on it. */
+/** A datastore may be set aside or deleted only if no current member can be running on it. */
 function checkDatastoreMove(evidence: Evidence, { members }: ClusterLists): Objection {
   const ownMember = members.find((member) => mayBeOwnMember(evidence, member));
   if (ownMember === undefined) return null;

@@ -310,7 +310,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(310)]).then(__webpack_require__.bind(__webpack_require__, 37310));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(931)]).then(__webpack_require__.bind(__webpack_require__, 61931));
             return runInit(options, context, logger);
         }
         case 'export': {
@@ -415,12 +415,14 @@ class GitHubRepository {
     defaultBranch;
     isPrivate;
     isInOrganization;
+    isAdministrator;
     constructor(server, details) {
         this.server = server;
         this.name = details.full_name;
         this.defaultBranch = details.default_branch;
         this.isPrivate = details.private;
         this.isInOrganization = details.owner?.type === 'Organization';
+        this.isAdministrator = details.permissions?.admin === true;
     }
     static async open(checkout) {
         const origin = locateOrigin(checkout);
@@ -436,6 +438,9 @@ class GitHubRepository {
     }
     list(path, key = '') {
         return api(this.server, `repos/${this.name}/${path}`, ['--paginate'], `.${key}[]`);
+    }
+    find(path, statuses = [404]) {
+        return this.send('GET', path).catch(ignoreStatus(statuses, null));
     }
     async send(method, path, body) {
         const flags = ['--method', method, ...(body === undefined ? [] : ['--input', '-'])];

@@ -4174,7 +4174,8 @@ function explainRefusedLogin(group, workflow) {
     const secret = `the secret ${workflow.keySecret}`;
     if (!workflow.hasKey) {
         return (`The ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNamed */ .b7)('ssh-private-key')} is empty, and ${names} rejected the login (${first.evidence}). ` +
-            `Store the private key in ${secret}, and check that the workflow passes it on.`);
+            `Check that the workflow passes on ${secret}. If that is in an environment, the job must name the environment, ` +
+            'and GitHub ignores it in a private repository on the Free plan.');
     }
     return (`${names} rejected the key of the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNamed */ .b7)('ssh-private-key')} (${first.evidence}). ` +
         `Check that ${secret} has the right key, and that its public key is in authorized_keys of the ansible_user. ` +

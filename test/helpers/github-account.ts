@@ -9,6 +9,7 @@ import { text as readText } from 'node:stream/consumers';
 import sodium from 'libsodium-wrappers';
 import { parse } from 'yaml';
 import { type ActionEvent, plainEvent, pullRequestEvent } from './events.js';
+import { type Answer, NOT_FOUND, Protection, refusal } from './github-protection.js';
 import type { UnreachableFleet } from './unreachable-fleet.js';
 import { workflowProblems } from './workflow-schema.js';
 import type { Workstation } from './workstation.js';
@@ -17,9 +18,6 @@ export const ACTION = `octo/fleet-role@${'a'.repeat(40)}`;
 export const TOKEN = 'user-token';
 const REMOTE = 'git@github.com:octo/fleet.git';
 
-type Answer = readonly [status: number, body?: unknown];
-const refusal = (status: number, message: string): Answer => [status, { message }];
-const NOT_FOUND = refusal(404, 'Not Found');
 const now = (): string => new Date().toISOString().replace(/\.\d+/, '');
 
 await sodium.ready;
@@ -43,8 +41,7 @@ export class GitHubAccount {
   readonly secrets = new Map<string, string>();
   readonly variables = new Map<string, string>();
   readonly organizationSecrets = new Map<string, string>();
-  /** The secrets of the environment `fleet`. */
-  readonly environmentSecrets = new Map<string, string>();
+  readonly protection = new Protection();
   readonly pulls = [];
   readonly runs = [];
   /** Each as `METHOD path`. */
@@ -53,18 +50,21 @@ export class GitHubAccount {
   runJob: (event: ActionEvent, inputs: Record<string, string>) => Promise<boolean> = async () => true;
   /** Called after a request has had its effect. The response waits for it. */
   onRequest: (request: string) => unknown = () => {};
+  /** Whether a request that has had its effect gets a 502 instead of its answer. */
+  losesAnswer: (request: string) => boolean = () => false;
   readonly #origin: UnreachableFleet;
   readonly #keys = sodium.crypto_box_keypair();
   readonly #updatedAt = new Map<string, string>();
   readonly #server = createServer(async (request, response) => {
     const url = new URL(request.url, `https://${request.headers.host}`);
     const body = JSON.parse((await readText(request)) || '{}');
-    const [status, answer] =
+    const actual =
       request.headers.authorization === `token ${TOKEN}`
         ? await this.#answer(request.method, url, body)
         : refusal(401, 'Bad credentials');
     this.requests.push(`${request.method} ${url.pathname}`);
     await this.onRequest(this.requests.at(-1));
+    const [status, answer] = this.losesAnswer(this.requests.at(-1)) ? refusal(502, 'Bad Gateway') : actual;
     const headers = { 'content-type': 'application/json', 'x-oauth-scopes': 'repo, read:org, workflow' };
     response
       .writeHead(status, status === 301 ? { ...headers, location: answer.url } : headers)
@@ -101,6 +101,11 @@ export class GitHubAccount {
       .map((each) => each.replace('/repos/octo/fleet/', ''));
   }
 
+  /** The secrets that some workflow on this branch can read. */
+  secretsOn(branch: string): Map<string, string> {
+    return new Map([...this.organizationSecrets, ...this.secrets, ...this.protection.secretsOn(branch)]);
+  }
+
   /** Merges the last pull request, whose branch must contain its base. */
   async merge(): Promise<{ before: string; after: string }> {
     const pull = this.pulls.at(-1);
@@ -131,6 +136,8 @@ export class GitHubAccount {
     if (path === undefined) return NOT_FOUND;
     if (!permissions.push || (path === 'actions/runners' && !permissions.admin)) return refusal(403, 'Forbidden');
     if (/secrets|variables/.test(path)) return this.#store(method, path, body);
+    const ofProtection = this.protection.answer(method, path, body, permissions.admin);
+    if (ofProtection !== undefined) return ofProtection;
 
     const id = /\/(\d+|\w{40}|[^/]+\.yml)(?=\/|$)/.exec(path)?.[1];
     switch (`${method} ${path.replace(`/${id}`, '/ID')}`) {
@@ -172,12 +179,12 @@ export class GitHubAccount {
 
   #store(method: string, path: string, body): Answer {
     const [, list, kind, name = body.name] = /^(.*?(secrets|variables))(?:\/(.*))?$/.exec(path);
-    const store = {
-      'actions/secrets': this.secrets,
-      'actions/variables': this.variables,
-      'actions/organization-secrets': this.organizationSecrets,
-      'environments/fleet/secrets': this.environmentSecrets,
-    }[list];
+    const store =
+      {
+        'actions/secrets': this.secrets,
+        'actions/variables': this.variables,
+        'actions/organization-secrets': this.organizationSecrets,
+      }[list] ?? this.protection.environments.get(list.split('/')[1])?.secrets;
     if (store === undefined) return NOT_FOUND;
     const { publicKey, privateKey } = this.#keys;
     if (name === 'public-key') return [200, { key_id: '1', key: Buffer.from(publicKey).toString('base64') }];

@@ -15,7 +15,7 @@ interface Details {
   readonly private: boolean;
   readonly default_branch: string;
   readonly owner?: { readonly type: string };
-  readonly permissions?: { readonly push: boolean };
+  readonly permissions?: { readonly push: boolean; readonly admin: boolean };
 }
 
 export class GitHubRepository {
@@ -25,6 +25,7 @@ export class GitHubRepository {
   readonly defaultBranch: string;
   readonly isPrivate: boolean;
   readonly isInOrganization: boolean;
+  readonly isAdministrator: boolean;
 
   private constructor(server: string, details: Details) {
     this.server = server;
@@ -32,6 +33,7 @@ export class GitHubRepository {
     this.defaultBranch = details.default_branch;
     this.isPrivate = details.private;
     this.isInOrganization = details.owner?.type === 'Organization';
+    this.isAdministrator = details.permissions?.admin === true;
   }
 
   /** @throws UserError unless the user can write to the repository of the remote `origin`. */
@@ -56,7 +58,12 @@ export class GitHubRepository {
     return api<T>(this.server, `repos/${this.name}/${path}`, ['--paginate'], `.${key}[]`);
   }
 
-  async send<T>(method: 'GET' | 'POST' | 'PATCH' | 'DELETE', path: string, body?: object): Promise<T> {
+  /** Null if GitHub answers with one of these statuses. */
+  find<T>(path: string, statuses: readonly number[] = [404]): Promise<T | null> {
+    return this.send<T>('GET', path).catch(ignoreStatus(statuses, null));
+  }
+
+  async send<T>(method: 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE', path: string, body?: object): Promise<T> {
     const flags = ['--method', method, ...(body === undefined ? [] : ['--input', '-'])];
     const [response] = await api<T>(this.server, `repos/${this.name}/${path}`, flags, '.', JSON.stringify(body));
     return response as T;

@@ -82,8 +82,10 @@ async function planRemoval(session: InitSession, project: Project, github: GitHu
   const { sshUser, network = 'terminal' } = choicesIn(workflow);
   const { logins } = await planAccess(project.fleet, io, settings.sshUser ?? sshUser ?? null);
   const repository = github?.name ?? locateOrigin(checkout).name;
-  const store =
-    github && (await progress.during(`Reading ${repository}`, () => new SecretStore(github, workflow, names).load()));
+  const store = github && new SecretStore(github, workflow, names);
+  // The workflow with the environment may still be in its pull request.
+  if (store !== null)
+    await progress.during(`Reading ${repository}`, () => store.load(store.environment ?? names.environment));
   const pulls = (github ? await listPullRequests(github) : []).filter(({ head }) => isInitBranch(head.ref, names));
   const isStored = (name: string): boolean => store !== null && store.pathsOf(name).length > 0;
   const isForeign = isStored(privateKey) && !isStored(publicKey);

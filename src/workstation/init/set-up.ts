@@ -10,6 +10,7 @@ import type { GitHubRepository } from '#workstation/environment/github-cli.js';
 import type { FileEdit } from '#workstation/inventory-editor/checkout.js';
 import { say, show } from '#workstation/terminal/print.js';
 import type { KeyOutcome } from './access/authorized-keys.js';
+import { environmentLine, listReadersOutside } from './access/environment.js';
 import { describeGrant, grantAccess, planGrant } from './access/grant-access.js';
 import { SecretStore } from './access/secret-store.js';
 import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './next-steps/common-steps.js';
@@ -38,18 +39,20 @@ export async function setUp(
   if (proposal !== null) rejectUnfinishedFiles(workflow, proposal);
   const store = new SecretStore(github, text, names);
   await progress.during(`Reading ${github.name}`, async () => {
-    if (/\b(?:secrets|vars)\./.test(text)) await store.load();
+    if (/\b(?:secrets|vars)\./.test(text)) await store.load(workflow.isProtected ? store.environment : null);
     if (workflow.isGenerated && (await github.lacksAction(spec.action)))
       throw new UserError(`GitHub does not have ${spec.action}. Push that commit, or name another with --action.`);
   });
   const grant = await planGrant(session, workflow, store);
-  const place = store.environment
-    ? `the environment ${store.environment} of ${github.name}`
-    : `${github.name}, for use by anyone with write access`;
-  const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, github.name)];
-  if (canTest(workflow)) intents.push(ACCESS_TEST);
+  const placeOf = (name: string): string =>
+    store.environmentFor(name) === null
+      ? `${github.name}, for use by anyone with write access`
+      : `the environment ${store.environment} of ${github.name}`;
+  const intents = [...describeGrant(grant, workflow, placeOf), ...describeProposal(proposal, github.name)];
+  const isTested = canTest(workflow, proposal);
+  if (isTested) intents.push(ACCESS_TEST);
   if (intents.length === 0) return say('Nothing is left to set up.');
-  const doubts = [...listDoubts(workflow, options, github.isPrivate)];
+  const doubts = [...listDoubts(workflow, options, github.isPrivate), ...keyReaderDoubts(workflow, store)];
   if (proposal !== null) doubts.push(...baseDoubts(session, github, proposal), ...proposal.commit.checks);
   show([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
   if (settings.dryRun) return;
@@ -67,9 +70,11 @@ export async function setUp(
     const work = (): Promise<string> => propose(checkout, github, proposal);
     url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
   }
-  reportHostProblems(workflow, outcomes);
+  reportHostProblems(outcomes, isTested);
   if (workflow.isGenerated) await testWorkflow(session, workflow, proposal, store, outcomes);
   else say(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
+  if (proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey))
+    say(`The workflow on ${spec.branch} has no key until the merge.`);
   if (url !== null) show(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
 }
 
@@ -80,10 +85,10 @@ export async function showSetUp(session: InitSession, workflow: DraftedWorkflow,
   rejectSecrets(commit);
   const grant = await planGrant(session, workflow, null);
   const intents = [
-    ...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub'),
+    ...describeGrant(grant, workflow, () => session.checkout.originName() ?? 'your repository on GitHub'),
     `commit the files, and open a pull request into ${workflow.spec.branch}`,
   ];
-  if (canTest(workflow)) intents.push(ACCESS_TEST);
+  if (canTest(workflow, null)) intents.push(ACCESS_TEST);
   show(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
   show(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
 }
@@ -104,6 +109,13 @@ function rejectUnfinishedFiles({ project }: DraftedWorkflow, { commit, startsUpd
 
 function rejectSecrets({ refusal }: Commit): void {
   if (refusal !== null) throw new UserError(`${refusal}\nNothing was changed. Correct that, and run this again.`);
+}
+
+/** The user may have a further workflow with the key, such as one for a recovery. */
+function keyReaderDoubts({ project, names, isProtected }: DraftedWorkflow, store: SecretStore): readonly Step[] {
+  const readers = isProtected ? listReadersOutside(project, store, names.keys.privateKey) : [];
+  if (readers.length === 0) return [];
+  return [[`Only a job with this line gets the SSH key, so add it in ${formatList(readers)}:`, environmentLine(store)]];
 }
 
 /** An init that could not ask GitHub, as with --yes, may have written a former default branch into the workflow. */
@@ -133,10 +145,10 @@ function describeProposal(proposal: Proposal | null, repository: string): readon
 }
 
 /** A host whose file init cannot edit may get the key from a playbook, so the access test decides about that one. */
-function reportHostProblems(workflow: DraftedWorkflow, outcomes: readonly KeyOutcome[]): void {
+function reportHostProblems(outcomes: readonly KeyOutcome[], isTested: boolean): void {
   const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
   say(...failed.flatMap(({ problem }) => problem ?? []));
-  const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
+  const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && isTested ? [] : login.name));
   if (unfinished.length > 0)
     throw new UserError(`The set-up is unfinished on ${formatList(unfinished)}. Fix that, and run this again.`);
 }

@@ -6,6 +6,7 @@
 #   paths: []              becomes the files whose changes are applied, such as the inventory.
 #   OWNER/fleet-role@SHA   becomes the repository and version of this action.
 #   runs-on                becomes the runner that was chosen for each job.
+#   environment            becomes the environment that has the secrets, and is removed if the repository has them.
 #   The Tailscale step     is adapted for Headscale, and removed for any other network.
 # If changes are applied from a terminal, only the job `plan` and its events remain.
 #
@@ -80,6 +81,7 @@ jobs:
   hosts:
     if: github.event_name != 'pull_request' && github.event_name != 'merge_group'
     runs-on: ubuntu-latest
+    environment: fleet
     # GitHub drops a pending job when a newer one enters its group, which is safe only for pushes.
     concurrency: fleet-role-${{ github.event_name == 'push' && 'push' || github.run_id }}
     permissions:

@@ -86,7 +86,8 @@ function explainRefusedLogin(group: Group, workflow: WorkflowAccess | undefined)
   if (!workflow.hasKey) {
     return (
       `The ${optionNamed('ssh-private-key')} is empty, and ${names} rejected the login (${first.evidence}). ` +
-      `Store the private key in ${secret}, and check that the workflow passes it on.`
+      `Check that the workflow passes on ${secret}. If that is in an environment, the job must name the environment, ` +
+      'and GitHub ignores it in a private repository on the Free plan.'
     );
   }
   return (

@@ -1,6 +1,7 @@
 // Gives the workflow what it needs to log in: an SSH key, the host keys, and any other secrets that it reads.
 
 import { UserError } from '#core/messages/errors.js';
+import { manualLink } from '#core/messages/manual.js';
 import { formatList, namesOf } from '#core/text/lists.js';
 import { count } from '#core/text/sentences.js';
 import { say, show } from '#workstation/terminal/print.js';
@@ -12,6 +13,7 @@ import type { InitSession } from '../session.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
 import { type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
 import { type Credential, listCredentials } from './credentials.js';
+import { createEnvironment, listReadersOutside, needsEnvironment } from './environment.js';
 import { findInstalledKeys, visitHosts } from './installed-keys.js';
 import { updateKnownHosts } from './known-hosts.js';
 import { reads, type SecretStore } from './secret-store.js';
@@ -23,6 +25,10 @@ interface Grant {
   readonly hasEarlierKey: boolean;
   /** Those that the workflow reads and GitHub lacks. */
   readonly credentials: readonly Credential[];
+  /** The environment that init has to create. */
+  readonly newEnvironment: string | null;
+  /** The repository's secrets that every branch can read, and that the environment replaces. */
+  readonly openCopies: readonly string[];
 }
 
 /** Without a store, GitHub is taken to have nothing. */
@@ -32,11 +38,25 @@ export async function planGrant(
   store: SecretStore | null,
 ): Promise<Grant> {
   const { project, names, text } = workflow;
-  const credentials = listCredentials(project, names, session.settings).filter(
-    ({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)),
+  const { privateKey, publicKey } = names.keys;
+  const used = listCredentials(project, names, session.settings).filter(({ name }) => reads(text, name));
+  const credentials = used.filter(
+    ({ name, isVariable }) => !(isVariable ? store?.variable(name) : store?.hasSecret(name)),
   );
-  const key = await planKey(session, workflow, store);
-  return { key, hasEarlierKey: store?.variable(names.keys.publicKey) !== undefined, credentials };
+  const confines = store !== null && workflow.isProtected && reads(text, privateKey);
+  const newEnvironment = confines && (await needsEnvironment(workflow, store)) ? store.environment : null;
+  const isReplaced = (name: string): boolean =>
+    confines &&
+    store.hasOpenCopy(name) &&
+    store.environmentFor(name) !== null &&
+    (name === privateKey || listReadersOutside(project, store, name).length === 0);
+  return {
+    key: await planKey(session, workflow, store),
+    hasEarlierKey: store?.variable(publicKey) !== undefined,
+    credentials,
+    newEnvironment,
+    openCopies: [privateKey, ...namesOf(used)].filter(isReplaced),
+  };
 }
 
 async function planKey(
@@ -48,12 +68,18 @@ async function planKey(
   if (!reads(workflow.text, privateKey)) return 'unused';
   if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0)) return 'new';
   const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
+  const isExposed = workflow.isProtected && !store.isInEnvironment(privateKey);
+  if (isOurs && isExposed) return 'new';
   if (!isOurs || !store.hasSecret(privateKey)) {
     const question = isOurs
       ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
       : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
     if (await session.questions?.confirm(question, false)) return 'new';
   }
+  if (isExposed)
+    throw new UserError(
+      `Every branch can read ${privateKey}, so nothing was changed. Run this again and agree to replace it, or move it to an environment: see ${manualLink('docs/reference/workflow.md#set-up-by-hand')}.`,
+    );
   return isOurs ? planStoredKey(session, workflow, store) : 'foreign';
 }
 
@@ -90,15 +116,23 @@ function requireAllHosts(outcomes: readonly KeyOutcome[], consequence: string): 
 
 export function describeGrant(
   grant: Grant,
-  { access, names, text }: DraftedWorkflow,
-  place: string,
+  { access, names, spec, text }: DraftedWorkflow,
+  placeOf: (name: string) => string,
 ): readonly string[] {
-  const secrets = [...(grant.key === 'new' ? ['a new SSH key'] : []), ...namesOf(grant.credentials)];
+  const { privateKey } = names.keys;
+  const secrets = [...(grant.key === 'new' ? [privateKey] : []), ...namesOf(grant.credentials)];
   const users =
     formatList([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
   const hosts = count(access.logins.length, 'host');
   const lines: string[] = [];
-  if (secrets.length > 0) lines.push(`store ${formatList(secrets, secrets.length)} in ${place}`);
+  if (grant.newEnvironment !== null)
+    lines.push(`create the environment ${grant.newEnvironment}, which only workflows on ${spec.branch} can use`);
+  for (const [place, group] of Map.groupBy(secrets, placeOf)) {
+    const items = group.map((name) => (name === privateKey ? 'a new SSH key' : name));
+    lines.push(`store ${formatList(items, items.length)} in ${place}`);
+  }
+  if (grant.openCopies.length > 0)
+    lines.push(`delete the repository's own ${formatList(grant.openCopies, Infinity)}, which every branch can read`);
   if (grant.key === 'new')
     lines.push(
       `add the key to authorized_keys of ${users} on ${hosts}${grant.hasEarlierKey ? ', and revoke the earlier one' : ''}`,
@@ -114,11 +148,19 @@ export async function grantAccess(
   store: SecretStore,
   grant: Grant,
 ): Promise<readonly KeyOutcome[]> {
+  const { progress } = session;
+  const { newEnvironment: environment, openCopies } = grant;
+  if (environment !== null) {
+    const create = (): Promise<void> => createEnvironment(store, environment, workflow.spec.branch);
+    await progress.during('Creating the environment', create, `Created the environment ${environment}`);
+  }
   const storedKey = grant.key === 'stored' ? store.variable(workflow.names.keys.publicKey) : undefined;
   const outcomes = await (grant.key === 'new'
     ? installNewKey(session, workflow, store)
     : connectHosts(session, workflow, store, storedKey));
   await storeCredentials(session, workflow, store, grant);
+  for (const name of openCopies)
+    await progress.during(`Deleting ${name}`, () => store.deleteOpenCopy(name), `Deleted the repository's own ${name}`);
   return outcomes;
 }
 

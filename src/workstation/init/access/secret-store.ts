@@ -2,7 +2,7 @@
 // earlier run has done.
 
 import { parseDocument } from 'yaml';
-import type { GitHubRepository } from '#workstation/environment/github-cli.js';
+import { type GitHubRepository, ignoreStatus } from '#workstation/environment/github-cli.js';
 import type { Names } from '../workflow/workflow-names.js';
 
 interface Entry {
@@ -17,12 +17,22 @@ export function reads(workflow: string, name: string): boolean {
   return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
 }
 
+type Job = { readonly environment?: string | { readonly name?: string } } | null | undefined;
+
+export function environmentOf(job: Job): string | undefined {
+  return typeof job?.environment === 'string' ? job.environment : job?.environment?.name;
+}
+
+export function jobsOf(workflow: string): readonly Job[] {
+  return Object.values(parseDocument(workflow).toJS()?.jobs ?? {});
+}
+
 const SECRETS = 'actions/secrets';
 const VARIABLES = 'actions/variables';
 const ORGANIZATION_SECRETS = 'actions/organization-secrets';
 
 export class SecretStore {
-  /** The environment of the job that reads the key, if the user has given it one. */
+  /** The environment of the job that reads the key, if it has one. */
   readonly environment: string | null;
   readonly github: GitHubRepository;
   readonly names: Names;
@@ -32,17 +42,20 @@ export class SecretStore {
   readonly #lists = new Map<string, readonly Entry[]>();
 
   constructor(github: GitHubRepository, workflow: string, names: Names) {
-    type Job = { readonly environment?: string | { readonly name?: string } } | null;
-    const jobs = Object.values<Job>(parseDocument(workflow).toJS()?.jobs ?? {});
-    const environment = jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))?.environment;
-    this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
+    const jobs = jobsOf(workflow);
+    this.environment = environmentOf(jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))) ?? null;
     this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
     this.github = github;
     this.names = names;
   }
 
-  async load(): Promise<this> {
-    const paths = new Set([VARIABLES, SECRETS, secretsPath(this.environment)]);
+  /** @param optional an environment that may not exist yet, which is read in place of the workflow's. */
+  async load(optional: string | null = null): Promise<this> {
+    const paths = new Set([VARIABLES, SECRETS]);
+    // A private repository on the Free plan has no environments.
+    const absent = this.environment === null ? [403, 404] : [404];
+    if (optional === null || (await this.github.find(environmentPath(optional), absent)) !== null)
+      paths.add(secretsPath(optional ?? this.environment));
     if (this.github.isInOrganization) paths.add(ORGANIZATION_SECRETS);
     for (const path of paths)
       this.#lists.set(path, await this.github.list<Entry>(path, path === VARIABLES ? 'variables' : 'secrets'));
@@ -60,7 +73,7 @@ export class SecretStore {
 
   /** A new secret would hide the organisation's, so that counts too. */
   hasSecret(name: string): boolean {
-    return [secretsPath(this.#environmentFor(name)), ORGANIZATION_SECRETS].some((path) => this.#find(path, name));
+    return [secretsPath(this.environmentFor(name)), ORGANIZATION_SECRETS].some((path) => this.#find(path, name));
   }
 
   /** The paths of the repository's own secrets and variables with this name. */
@@ -69,8 +82,22 @@ export class SecretStore {
     return lists.map((path) => `${path}/${name}`);
   }
 
+  /** Whether the repository has this secret for the workflows of every branch. */
+  hasOpenCopy(name: string): boolean {
+    return this.#find(SECRETS, name) !== undefined;
+  }
+
+  isInEnvironment(name: string): boolean {
+    return this.environment !== null && this.#find(secretsPath(this.environment), name) !== undefined;
+  }
+
+  async deleteOpenCopy(name: string): Promise<void> {
+    // The replacement of a key has deleted its copies already.
+    await this.github.send('DELETE', `${SECRETS}/${name}`).catch(ignoreStatus([404], null));
+  }
+
   setSecret(name: string, value: string): Promise<void> {
-    return this.github.setSecret(name, value, this.#environmentFor(name));
+    return this.github.setSecret(name, value, this.environmentFor(name));
   }
 
   setVariable(name: string, value: string): Promise<void> {
@@ -82,7 +109,8 @@ export class SecretStore {
     for (const path of this.pathsOf(name)) await this.github.send('DELETE', path);
   }
 
-  #environmentFor(name: string): string | null {
+  /** Null for a secret that belongs in the repository. */
+  environmentFor(name: string): string | null {
     return reads(this.#otherJobs, name) ? null : this.environment;
   }
 
@@ -91,6 +119,10 @@ export class SecretStore {
   }
 }
 
+export function environmentPath(environment: string): string {
+  return `environments/${encodeURIComponent(environment)}`;
+}
+
 function secretsPath(environment: string | null): string {
-  return environment === null ? SECRETS : `environments/${encodeURIComponent(environment)}/secrets`;
+  return environment === null ? SECRETS : `${environmentPath(environment)}/secrets`;
 }

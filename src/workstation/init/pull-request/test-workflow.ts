@@ -1,5 +1,6 @@
 // The last step of the set-up: the pull request's plan has to pass, and the workflow has to reach the hosts.
 
+import { quote } from 'shlex';
 import { UserError } from '#core/messages/errors.js';
 import { say, show } from '#workstation/terminal/print.js';
 import type { KeyOutcome } from '../access/authorized-keys.js';
@@ -13,9 +14,12 @@ import { hostsLabels } from '../workflow/runners.js';
 import type { Proposal } from './open-pull-request.js';
 import { awaitPlan, hasFailed, type Run, type RunTarget, readFailure, testAccess } from './workflow-runs.js';
 
-/** A manual run of the user's own workflow could do anything, such as rejoin a server. */
-export function canTest({ isGenerated, spec }: DraftedWorkflow): boolean {
-  return isGenerated && spec.network !== 'terminal';
+/**
+ * A manual run of the user's own workflow could do anything, such as rejoin a server. An environment gives its secrets
+ * to no pull request's branch, and admitting one even briefly would give the key to every writer.
+ */
+export function canTest({ isGenerated, spec }: DraftedWorkflow, proposal: Proposal | null): boolean {
+  return isGenerated && spec.network !== 'terminal' && (proposal === null || spec.environment === undefined);
 }
 
 export async function testWorkflow(
@@ -29,7 +33,8 @@ export async function testWorkflow(
   const { github } = store;
   const branch = proposal?.head ?? spec.branch;
   const target: RunTarget = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
-  const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME --repo ${checkout.originName()}".`;
+  const scope = `--repo ${checkout.originName()}${spec.environment === undefined ? '' : ` --env ${quote(spec.environment)}`}`;
+  const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME ${scope}".`;
   const expectSuccess = async (what: string, start: () => Promise<Run | null>, ifNoReport: string): Promise<void> => {
     const passed = (run: Run | null): string | undefined =>
       run === null || hasFailed(run) ? undefined : `The ${what} passed on ${branch}`;
@@ -47,9 +52,13 @@ export async function testWorkflow(
 
   if (proposal !== null)
     await expectSuccess('plan', () => awaitPlan(target, proposal.existing), actionAccessAdvice(spec));
-  if (!canTest(workflow)) return;
+  if (spec.network === 'terminal') return;
   const labels = hostsLabels(spec);
   if (spec.network === 'self-hosted' && !(await github.hasRunner(labels))) show(stepBlocks([registrationStep(labels)]));
+  if (!canTest(workflow, proposal))
+    return say(
+      `Only ${spec.branch} can use the environment ${spec.environment}, so the merge tests the access to the hosts.`,
+    );
   const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
   if (hasNewHost && proposal === null) show(stepBlocks(policySteps(workflow)));
   // On the fleet branch, an earlier manual run may have been any command.

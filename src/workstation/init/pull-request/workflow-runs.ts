@@ -68,7 +68,7 @@ export function hasFailed({ conclusion }: Run): boolean {
 /** The start of the run's report. Null if the job failed before fleet-role started. */
 export async function readFailure(github: GitHubRepository, run: Run): Promise<readonly string[] | null> {
   type Check = Readonly<Record<'name' | 'conclusion' | 'started_at', string>> & {
-    readonly output: { readonly summary: string | null };
+    readonly output: { readonly title: string | null; readonly summary: string | null };
   };
   // A fine-grained token may not read check runs. The link to the run is then all that init can give.
   const checks = await github.list<Check>(`commits/${run.head_sha}/check-runs`, 'check_runs').catch(() => null);
@@ -78,11 +78,11 @@ export async function readFailure(github: GitHubRepository, run: Run): Promise<r
       name.startsWith('fleet-role') && conclusion === 'failure' && startedAt >= run.run_started_at,
   );
   // The report is Markdown. This leaves out its tables and headings, and then the emphasis, links and escapes.
-  const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm);
-  if (!prose) return null;
-  return prose
+  const prose = (report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm) ?? [])
     .slice(0, 2)
     .map((line) => line.replace(/\*\*|`|^- /g, '').replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)/g, '$1$2'));
+  // The summary omits what the title says, which is usually the cause.
+  return report?.output.title ? [report.output.title, ...prose] : null;
 }
 
 /** The latest runs, newest first. A wait makes hundreds of requests, so a passing fault of GitHub must not end it. */

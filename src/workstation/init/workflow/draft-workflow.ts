@@ -8,6 +8,7 @@ import { withoutPlainSecrets } from '#workstation/inventory-editor/plain-secrets
 import type { Project } from '#workstation/inventory-editor/project.js';
 import { linesOf } from '#workstation/inventory-editor/unpublished.js';
 import { say, show } from '#workstation/terminal/print.js';
+import { requiresPullRequests } from '../access/environment.js';
 import { type Access, planAccess } from '../access/logins.js';
 import type { InitSession } from '../session.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
@@ -25,6 +26,8 @@ export interface DraftedWorkflow {
   readonly text: string;
   /** False if the user keeps a workflow that they have written or edited. Only `text` then says what it does. */
   readonly isGenerated: boolean;
+  /** The fleet branch requires pull requests. False if GitHub was not asked. */
+  readonly isProtected: boolean;
   readonly edits: readonly FileEdit[];
 }
 
@@ -47,7 +50,9 @@ export async function draftWorkflow(
   const chosen = withEarlierChoices(given, earlier);
   const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
   const choices = await completeChoices(chosen, project, access, session, github, names.path);
-  const spec = { ...choices, pins: pinsIn(before ?? '') };
+  const isProtected = github !== null && (await requiresPullRequests(github, choices.branch));
+  const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
+  const spec = { ...choices, environment, pins: pinsIn(before ?? '') };
 
   const rendered = renderWorkflow(spec, names);
   // After an edit of a choice, only the digest would change, which is not worth a pull request.
@@ -64,11 +69,11 @@ export async function draftWorkflow(
       // file applies, `public` stands in for its route, because init then gives no advice on a network or a runner.
       if ((await findMergeEffect(project.files, project.inputs.inventory)) === 'none') kept.network = 'terminal';
       else if (kept.network === 'terminal') kept.network = 'public';
-      return { project, names, access, spec: kept, text: before, isGenerated: false, edits: [] };
+      return { project, names, access, spec: kept, text: before, isGenerated: false, isProtected, edits: [] };
     }
   }
   const edits = [...(before === edit.after ? [] : [edit]), ...draftNightly(project, spec, names)];
-  return { project, names, access, spec, text: edit.after, isGenerated: true, edits };
+  return { project, names, access, spec, text: edit.after, isGenerated: true, isProtected, edits };
 }
 
 /** The file depends on no choice, so one that exists stays as it is, with any schedule that the user has set. */

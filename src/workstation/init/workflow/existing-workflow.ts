@@ -5,6 +5,7 @@ import { isSeq, parseDocument } from 'yaml';
 import { inventoryAt } from '#core/inventory/paths.js';
 import type { Checkout } from '#workstation/inventory-editor/checkout.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
+import { environmentOf } from '../access/secret-store.js';
 import { matchesDigestLine, pinsIn, withoutDigestLine } from './digest-line.js';
 import type { Network } from './network.js';
 import {
@@ -72,6 +73,7 @@ export function choicesIn(text: string): Partial<WorkflowSpec> {
     network,
     runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
     branch: hostsInput('branch'),
+    environment: hosts.environment,
     sshUser: hostsInput('ssh-user') || null,
     passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter((name) => hostsInput(name) !== '').sort(),
   };
@@ -102,6 +104,7 @@ type StepReader = (...path: readonly string[]) => string;
 interface JobReader {
   /** The job's `runs-on`. */
   readonly labels: Labels | undefined;
+  readonly environment: string | undefined;
   /** fleet-role's step, which is the first action other than Tailscale's. */
   readonly ownStep: StepReader;
   readonly tailscaleStep: StepReader;
@@ -120,6 +123,7 @@ function readJob(text: string, job: Job): JobReader {
   };
   return {
     labels: readLabels(document.getIn(['jobs', job, 'runs-on'])),
+    environment: environmentOf(document.toJS()?.jobs?.[job]),
     ownStep: findStep(/^(?!tailscale\/)./),
     tailscaleStep: findStep(/^tailscale\//),
   };

@@ -39,6 +39,8 @@ export interface WorkflowSpec {
   readonly planRunsOn?: Labels | undefined;
   /** The fleet branch. */
   readonly branch: string;
+  /** The environment of the job `hosts`. */
+  readonly environment?: string | undefined;
   /** Filter patterns for the pushes that are applied. */
   readonly paths: readonly string[];
   /** The inputs of both jobs. Empty ones are omitted. */
@@ -65,6 +67,10 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   document.setIn(['on', 'push', 'paths'], spec.paths);
   if (comment)
     document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
+  // Without `deployment: false`, GitHub would record a deployment every night.
+  const environment = document.createNode({ name: spec.environment, deployment: false }, { flow: true });
+  if (spec.environment === undefined) document.deleteIn(['jobs', 'hosts', 'environment']);
+  else document.setIn(['jobs', 'hosts', 'environment'], environment);
   fillNetworkStep(document, spec, names);
   fillJob(document, spec, names, {
     job: 'plan',

@@ -10,6 +10,8 @@ export interface Names {
   /** Ends the names of the workflow's secrets and variables. */
   readonly suffix: string;
   readonly keys: KeyNames;
+  /** The environment that init creates for the secrets. */
+  readonly environment: string;
 }
 
 /**
@@ -22,7 +24,14 @@ export function namesFor(inventory: string | null): Names {
   const name = `fleet-role${tail}`;
   const file = `.github/workflows/${name}`;
   const suffix = tail.replaceAll('-', '_').toUpperCase();
-  return { name, path: `${file}.yml`, nightlyPath: `${file}.nightly.yml`, suffix, keys: keyNames(suffix) };
+  return {
+    name,
+    path: `${file}.yml`,
+    nightlyPath: `${file}.nightly.yml`,
+    suffix,
+    keys: keyNames(suffix),
+    environment: `fleet${tail}`,
+  };
 }
 
 export const DEFAULT_NAMES = namesFor(null);

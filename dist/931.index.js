@@ -1,8 +1,8 @@
-export const id = 310;
-export const ids = [310];
+export const id = 931;
+export const ids = [931];
 export const modules = {
 
-/***/ 37310:
+/***/ 61931:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -598,6 +598,93 @@ async function selectionBlocks(project, others, edits) {
 var inventory_editor_draft = __webpack_require__(38399);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
+;// CONCATENATED MODULE: ./lib/workstation/init/access/secret-store.js
+
+
+function reads(workflow, name) {
+    return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
+}
+function environmentOf(job) {
+    return typeof job?.environment === 'string' ? job.environment : job?.environment?.name;
+}
+function jobsOf(workflow) {
+    return Object.values((0,dist/* parseDocument */.Tp)(workflow).toJS()?.jobs ?? {});
+}
+const SECRETS = 'actions/secrets';
+const VARIABLES = 'actions/variables';
+const ORGANIZATION_SECRETS = 'actions/organization-secrets';
+class SecretStore {
+    environment;
+    github;
+    names;
+    #otherJobs;
+    #lists = new Map();
+    constructor(github, workflow, names) {
+        const jobs = jobsOf(workflow);
+        this.environment = environmentOf(jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))) ?? null;
+        this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
+        this.github = github;
+        this.names = names;
+    }
+    async load(optional = null) {
+        const paths = new Set([VARIABLES, SECRETS]);
+        const absent = this.environment === null ? [403, 404] : [404];
+        if (optional === null || (await this.github.find(environmentPath(optional), absent)) !== null)
+            paths.add(secretsPath(optional ?? this.environment));
+        if (this.github.isInOrganization)
+            paths.add(ORGANIZATION_SECRETS);
+        for (const path of paths)
+            this.#lists.set(path, await this.github.list(path, path === VARIABLES ? 'variables' : 'secrets'));
+        return this;
+    }
+    get updatedAt() {
+        return Math.max(0, ...[...this.#lists.values()].flat().map((entry) => Date.parse(entry.updated_at)));
+    }
+    variable(name) {
+        return this.#find(VARIABLES, name)?.value?.trim();
+    }
+    hasSecret(name) {
+        return [secretsPath(this.environmentFor(name)), ORGANIZATION_SECRETS].some((path) => this.#find(path, name));
+    }
+    pathsOf(name) {
+        const lists = [...this.#lists.keys()].filter((path) => path !== ORGANIZATION_SECRETS && this.#find(path, name));
+        return lists.map((path) => `${path}/${name}`);
+    }
+    hasOpenCopy(name) {
+        return this.#find(SECRETS, name) !== undefined;
+    }
+    isInEnvironment(name) {
+        return this.environment !== null && this.#find(secretsPath(this.environment), name) !== undefined;
+    }
+    async deleteOpenCopy(name) {
+        await this.github.send('DELETE', `${SECRETS}/${name}`).catch((0,github_cli/* ignoreStatus */.NK)([404], null));
+    }
+    setSecret(name, value) {
+        return this.github.setSecret(name, value, this.environmentFor(name));
+    }
+    setVariable(name, value) {
+        if (this.variable(name) === undefined)
+            return this.github.send('POST', VARIABLES, { name, value });
+        return this.github.send('PATCH', `${VARIABLES}/${name}`, { value });
+    }
+    async delete(name) {
+        for (const path of this.pathsOf(name))
+            await this.github.send('DELETE', path);
+    }
+    environmentFor(name) {
+        return reads(this.#otherJobs, name) ? null : this.environment;
+    }
+    #find(path, name) {
+        return this.#lists.get(path)?.find((entry) => entry.name === name);
+    }
+}
+function environmentPath(environment) {
+    return `environments/${encodeURIComponent(environment)}`;
+}
+function secretsPath(environment) {
+    return environment === null ? SECRETS : `${environmentPath(environment)}/secrets`;
+}
+
 // EXTERNAL MODULE: ./lib/adapters/github/hashes.js
 var hashes = __webpack_require__(61640);
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/digest-line.js
@@ -690,7 +777,14 @@ function namesFor(inventory) {
     const name = `fleet-role${tail}`;
     const file = `.github/workflows/${name}`;
     const suffix = tail.replaceAll('-', '_').toUpperCase();
-    return { name, path: `${file}.yml`, nightlyPath: `${file}.nightly.yml`, suffix, keys: (0,workflow_access/* keyNames */.m)(suffix) };
+    return {
+        name,
+        path: `${file}.yml`,
+        nightlyPath: `${file}.nightly.yml`,
+        suffix,
+        keys: (0,workflow_access/* keyNames */.m)(suffix),
+        environment: `fleet${tail}`,
+    };
 }
 const DEFAULT_NAMES = namesFor(null);
 
@@ -719,6 +813,11 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
     document.setIn(['on', 'push', 'paths'], spec.paths);
     if (comment)
         document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
+    const environment = document.createNode({ name: spec.environment, deployment: false }, { flow: true });
+    if (spec.environment === undefined)
+        document.deleteIn(['jobs', 'hosts', 'environment']);
+    else
+        document.setIn(['jobs', 'hosts', 'environment'], environment);
     fillNetworkStep(document, spec, names);
     fillJob(document, spec, names, {
         job: 'plan',
@@ -798,6 +897,7 @@ function fillJob(document, spec, names, jobSpec) {
 
 
 
+
 function chooseNames({ checkout, files, source }, overwrite, mistaken) {
     const ownNames = namesFor(source.path);
     if (checkout.read(ownNames.path) !== null)
@@ -840,6 +940,7 @@ function choicesIn(text) {
         network,
         runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
         branch: hostsInput('branch'),
+        environment: hosts.environment,
         sshUser: hostsInput('ssh-user') || null,
         passwords: Object.keys(PASSWORD_SECRETS).filter((name) => hostsInput(name) !== '').sort(),
     };
@@ -874,6 +975,7 @@ function readJob(text, job) {
     };
     return {
         labels: readLabels(document.getIn(['jobs', job, 'runs-on'])),
+        environment: environmentOf(document.toJS()?.jobs?.[job]),
         ownStep: findStep(/^(?!tailscale\/)./),
         tailscaleStep: findStep(/^tailscale\//),
     };
@@ -1620,72 +1722,6 @@ function listCredentials(project, { suffix }, settings) {
     ];
 }
 
-;// CONCATENATED MODULE: ./lib/workstation/init/access/secret-store.js
-
-function reads(workflow, name) {
-    return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
-}
-const SECRETS = 'actions/secrets';
-const VARIABLES = 'actions/variables';
-const ORGANIZATION_SECRETS = 'actions/organization-secrets';
-class SecretStore {
-    environment;
-    github;
-    names;
-    #otherJobs;
-    #lists = new Map();
-    constructor(github, workflow, names) {
-        const jobs = Object.values((0,dist/* parseDocument */.Tp)(workflow).toJS()?.jobs ?? {});
-        const environment = jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))?.environment;
-        this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
-        this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
-        this.github = github;
-        this.names = names;
-    }
-    async load() {
-        const paths = new Set([VARIABLES, SECRETS, secretsPath(this.environment)]);
-        if (this.github.isInOrganization)
-            paths.add(ORGANIZATION_SECRETS);
-        for (const path of paths)
-            this.#lists.set(path, await this.github.list(path, path === VARIABLES ? 'variables' : 'secrets'));
-        return this;
-    }
-    get updatedAt() {
-        return Math.max(0, ...[...this.#lists.values()].flat().map((entry) => Date.parse(entry.updated_at)));
-    }
-    variable(name) {
-        return this.#find(VARIABLES, name)?.value?.trim();
-    }
-    hasSecret(name) {
-        return [secretsPath(this.#environmentFor(name)), ORGANIZATION_SECRETS].some((path) => this.#find(path, name));
-    }
-    pathsOf(name) {
-        const lists = [...this.#lists.keys()].filter((path) => path !== ORGANIZATION_SECRETS && this.#find(path, name));
-        return lists.map((path) => `${path}/${name}`);
-    }
-    setSecret(name, value) {
-        return this.github.setSecret(name, value, this.#environmentFor(name));
-    }
-    setVariable(name, value) {
-        if (this.variable(name) === undefined)
-            return this.github.send('POST', VARIABLES, { name, value });
-        return this.github.send('PATCH', `${VARIABLES}/${name}`, { value });
-    }
-    async delete(name) {
-        for (const path of this.pathsOf(name))
-            await this.github.send('DELETE', path);
-    }
-    #environmentFor(name) {
-        return reads(this.#otherJobs, name) ? null : this.environment;
-    }
-    #find(path, name) {
-        return this.#lists.get(path)?.find((entry) => entry.name === name);
-    }
-}
-function secretsPath(environment) {
-    return environment === null ? SECRETS : `environments/${encodeURIComponent(environment)}/secrets`;
-}
-
 // EXTERNAL MODULE: ./lib/adapters/github/own-release.js
 var own_release = __webpack_require__(15046);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/checkout.js
@@ -2356,7 +2392,9 @@ async function planRemoval(session, project, github) {
     const { sshUser, network = 'terminal' } = choicesIn(workflow);
     const { logins } = await planAccess(project.fleet, io, settings.sshUser ?? sshUser ?? null);
     const repository = github?.name ?? (0,github_cli/* locateOrigin */.hY)(checkout).name;
-    const store = github && (await progress.during(`Reading ${repository}`, () => new SecretStore(github, workflow, names).load()));
+    const store = github && new SecretStore(github, workflow, names);
+    if (store !== null)
+        await progress.during(`Reading ${repository}`, () => store.load(store.environment ?? names.environment));
     const pulls = (github ? await listPullRequests(github) : []).filter(({ head }) => isInitBranch(head.ref, names));
     const isStored = (name) => store !== null && store.pathsOf(name).length > 0;
     const isForeign = isStored(privateKey) && !isStored(publicKey);
@@ -2418,6 +2456,71 @@ function isShared({ files, checkout }, { path }, name) {
     return readers.length === 0 ? !name.startsWith('FLEET_') : readers.some((each) => each !== path);
 }
 
+;// CONCATENATED MODULE: ./lib/workstation/init/access/environment.js
+
+
+
+async function requiresPullRequests(github, branch) {
+    const path = `branches/${encodeURIComponent(branch)}`;
+    const details = await github.find(path);
+    if (!details?.protected)
+        return false;
+    const rules = await github.find(`rules/${path}?per_page=100`, [403, 404]);
+    if (rules?.some(({ type }) => type === 'pull_request'))
+        return true;
+    const classic = await github.find(`${path}/protection`, [403, 404]);
+    return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
+}
+async function needsEnvironment({ names, spec }, store) {
+    const { github } = store;
+    const { branch } = spec;
+    const name = store.environmentFor(names.keys.privateKey);
+    if (name === null)
+        throw new errors/* UserError */.yo(`${branch} requires pull requests, but with your ${names.path}, every branch can read the SSH key. Add "${environmentLine(store)}" to each job that uses the key, and run this again.`);
+    const state = await readState(store, name, branch);
+    if (state === 'open')
+        throw openEnvironment(name, branch);
+    if (state !== 'restricted' && !github.isAdministrator)
+        throw new errors/* UserError */.yo(`${branch} is protected, so the SSH key belongs in an environment, which only an administrator of ${github.name} can create. Nothing was changed. Ask one to run init, or to create the environment ${name} and restrict it to the branch ${branch}.`);
+    return state !== 'restricted';
+}
+function listReadersOutside({ files, checkout }, store, name) {
+    return [...files.entries.keys()].filter(merge_effect/* isWorkflowPath */.$).filter((path) => {
+        const text = checkout.read(path) ?? '';
+        const readers = jobsOf(text).filter((job) => reads(JSON.stringify(job), name));
+        const isConfined = readers.length > 0 && readers.every((job) => environmentOf(job) === store.environment);
+        return path !== store.names.path && reads(text, name) && !isConfined;
+    });
+}
+function environmentLine({ environment, names }) {
+    return `environment: { name: ${environment ?? names.environment}, deployment: false }`;
+}
+async function createEnvironment(store, name, branch) {
+    const path = environmentPath(name);
+    const policy = { protected_branches: false, custom_branch_policies: true };
+    if ((await readState(store, name, branch)) === 'missing')
+        await store.github.send('PUT', path, { deployment_branch_policy: policy });
+    if ((await readState(store, name, branch)) === 'unfinished')
+        await store.github.send('POST', `${path}/deployment-branch-policies`, { name: branch, type: 'branch' });
+    if ((await readState(store, name, branch)) !== 'restricted')
+        throw openEnvironment(name, branch);
+}
+async function readState({ github }, name, branch) {
+    const path = environmentPath(name);
+    const environment = await github.find(path);
+    if (environment === null)
+        return 'missing';
+    if (!environment.deployment_branch_policy?.custom_branch_policies)
+        return 'open';
+    const policies = await github.list(`${path}/deployment-branch-policies`, 'branch_policies');
+    if (policies.length === 0)
+        return (await github.list(`${path}/secrets`, 'secrets')).length === 0 ? 'unfinished' : 'open';
+    return policies.every((policy) => policy.name === branch && policy.type !== 'tag') ? 'restricted' : 'open';
+}
+function openEnvironment(name, branch) {
+    return new errors/* UserError */.yo(`The environment ${name} is not restricted to ${branch}, so init stores no secret there. Under the repository's Settings > Environments, choose "Selected branches and tags" with only the branch ${branch}, and run this again.`);
+}
+
 // EXTERNAL MODULE: ./lib/workstation/terminal/prompt.js
 var terminal_prompt = __webpack_require__(97860);
 ;// CONCATENATED MODULE: ./lib/workstation/init/access/grant-access.js
@@ -2435,11 +2538,26 @@ var terminal_prompt = __webpack_require__(97860);
 
 
 
+
+
 async function planGrant(session, workflow, store) {
     const { project, names, text } = workflow;
-    const credentials = listCredentials(project, names, session.settings).filter(({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
-    const key = await planKey(session, workflow, store);
-    return { key, hasEarlierKey: store?.variable(names.keys.publicKey) !== undefined, credentials };
+    const { privateKey, publicKey } = names.keys;
+    const used = listCredentials(project, names, session.settings).filter(({ name }) => reads(text, name));
+    const credentials = used.filter(({ name, isVariable }) => !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
+    const confines = store !== null && workflow.isProtected && reads(text, privateKey);
+    const newEnvironment = confines && (await needsEnvironment(workflow, store)) ? store.environment : null;
+    const isReplaced = (name) => confines &&
+        store.hasOpenCopy(name) &&
+        store.environmentFor(name) !== null &&
+        (name === privateKey || listReadersOutside(project, store, name).length === 0);
+    return {
+        key: await planKey(session, workflow, store),
+        hasEarlierKey: store?.variable(publicKey) !== undefined,
+        credentials,
+        newEnvironment,
+        openCopies: [privateKey, ...(0,lists/* namesOf */.eZ)(used)].filter(isReplaced),
+    };
 }
 async function planKey(session, workflow, store) {
     const { privateKey, publicKey } = workflow.names.keys;
@@ -2448,6 +2566,9 @@ async function planKey(session, workflow, store) {
     if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0))
         return 'new';
     const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
+    const isExposed = workflow.isProtected && !store.isInEnvironment(privateKey);
+    if (isOurs && isExposed)
+        return 'new';
     if (!isOurs || !store.hasSecret(privateKey)) {
         const question = isOurs
             ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
@@ -2455,6 +2576,8 @@ async function planKey(session, workflow, store) {
         if (await session.questions?.confirm(question, false))
             return 'new';
     }
+    if (isExposed)
+        throw new errors/* UserError */.yo(`Every branch can read ${privateKey}, so nothing was changed. Run this again and agree to replace it, or move it to an environment: see ${(0,manual/* manualLink */.RV)('docs/reference/workflow.md#set-up-by-hand')}.`);
     return isOurs ? planStoredKey(session, workflow, store) : 'foreign';
 }
 async function planStoredKey(session, { names, access }, store) {
@@ -2477,13 +2600,20 @@ function requireAllHosts(outcomes, consequence) {
     if (problems.length > 0)
         throw new errors/* UserError */.yo([...problems, `${consequence} Fix that, and run this again.`].join('\n'));
 }
-function describeGrant(grant, { access, names, text }, place) {
-    const secrets = [...(grant.key === 'new' ? ['a new SSH key'] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
+function describeGrant(grant, { access, names, spec, text }, placeOf) {
+    const { privateKey } = names.keys;
+    const secrets = [...(grant.key === 'new' ? [privateKey] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
     const users = (0,lists/* formatList */.ki)([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
     const hosts = (0,sentences/* count */.U9)(access.logins.length, 'host');
     const lines = [];
-    if (secrets.length > 0)
-        lines.push(`store ${(0,lists/* formatList */.ki)(secrets, secrets.length)} in ${place}`);
+    if (grant.newEnvironment !== null)
+        lines.push(`create the environment ${grant.newEnvironment}, which only workflows on ${spec.branch} can use`);
+    for (const [place, group] of Map.groupBy(secrets, placeOf)) {
+        const items = group.map((name) => (name === privateKey ? 'a new SSH key' : name));
+        lines.push(`store ${(0,lists/* formatList */.ki)(items, items.length)} in ${place}`);
+    }
+    if (grant.openCopies.length > 0)
+        lines.push(`delete the repository's own ${(0,lists/* formatList */.ki)(grant.openCopies, Infinity)}, which every branch can read`);
     if (grant.key === 'new')
         lines.push(`add the key to authorized_keys of ${users} on ${hosts}${grant.hasEarlierKey ? ', and revoke the earlier one' : ''}`);
     if (grant.key === 'stored')
@@ -2493,11 +2623,19 @@ function describeGrant(grant, { access, names, text }, place) {
     return lines;
 }
 async function grantAccess(session, workflow, store, grant) {
+    const { progress } = session;
+    const { newEnvironment: environment, openCopies } = grant;
+    if (environment !== null) {
+        const create = () => createEnvironment(store, environment, workflow.spec.branch);
+        await progress.during('Creating the environment', create, `Created the environment ${environment}`);
+    }
     const storedKey = grant.key === 'stored' ? store.variable(workflow.names.keys.publicKey) : undefined;
     const outcomes = await (grant.key === 'new'
         ? installNewKey(session, workflow, store)
         : connectHosts(session, workflow, store, storedKey));
     await storeCredentials(session, workflow, store, grant);
+    for (const name of openCopies)
+        await progress.during(`Deleting ${name}`, () => store.deleteOpenCopy(name), `Deleted the repository's own ${name}`);
     return outcomes;
 }
 async function installNewKey(session, workflow, store) {
@@ -2607,12 +2745,10 @@ async function readFailure(github, run) {
     if (checks === null)
         return [];
     const report = checks.findLast(({ name, conclusion, started_at: startedAt }) => name.startsWith('fleet-role') && conclusion === 'failure' && startedAt >= run.run_started_at);
-    const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm);
-    if (!prose)
-        return null;
-    return prose
+    const prose = (report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm) ?? [])
         .slice(0, 2)
         .map((line) => line.replace(/\*\*|`|^- /g, '').replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)/g, '$1$2'));
+    return report?.output.title ? [report.output.title, ...prose] : null;
 }
 async function listRuns({ github, path, branch }, event) {
     const query = new URLSearchParams({ branch, event, per_page: '100' });
@@ -2645,15 +2781,17 @@ async function awaitRun(target, event, isWanted) {
 
 
 
-function canTest({ isGenerated, spec }) {
-    return isGenerated && spec.network !== 'terminal';
+
+function canTest({ isGenerated, spec }, proposal) {
+    return isGenerated && spec.network !== 'terminal' && (proposal === null || spec.environment === undefined);
 }
 async function testWorkflow({ checkout, progress }, workflow, proposal, store, outcomes) {
     const { spec, names, access, project } = workflow;
     const { github } = store;
     const branch = proposal?.head ?? spec.branch;
     const target = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
-    const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME --repo ${checkout.originName()}".`;
+    const scope = `--repo ${checkout.originName()}${spec.environment === undefined ? '' : ` --env ${(0,shlex/* quote */.hD)(spec.environment)}`}`;
+    const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME ${scope}".`;
     const expectSuccess = async (what, start, ifNoReport) => {
         const passed = (run) => run === null || hasFailed(run) ? undefined : `The ${what} passed on ${branch}`;
         const run = await progress.during(`Waiting for the ${what} on GitHub`, start, passed);
@@ -2669,11 +2807,13 @@ async function testWorkflow({ checkout, progress }, workflow, proposal, store, o
     };
     if (proposal !== null)
         await expectSuccess('plan', () => awaitPlan(target, proposal.existing), actionAccessAdvice(spec));
-    if (!canTest(workflow))
+    if (spec.network === 'terminal')
         return;
     const labels = hostsLabels(spec);
     if (spec.network === 'self-hosted' && !(await github.hasRunner(labels)))
         (0,print/* show */.W)(stepBlocks([registrationStep(labels)]));
+    if (!canTest(workflow, proposal))
+        return (0,print/* say */.c)(`Only ${spec.branch} can use the environment ${spec.environment}, so the merge tests the access to the hosts.`);
     const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
     if (hasNewHost && proposal === null)
         (0,print/* show */.W)(stepBlocks(policySteps(workflow)));
@@ -2698,6 +2838,7 @@ async function testWorkflow({ checkout, progress }, workflow, proposal, store, o
 
 
 
+
 async function setUp(session, github, workflow, paths, edits) {
     const { checkout, settings, options, progress } = session;
     const { names, spec, text } = workflow;
@@ -2707,20 +2848,21 @@ async function setUp(session, github, workflow, paths, edits) {
     const store = new SecretStore(github, text, names);
     await progress.during(`Reading ${github.name}`, async () => {
         if (/\b(?:secrets|vars)\./.test(text))
-            await store.load();
+            await store.load(workflow.isProtected ? store.environment : null);
         if (workflow.isGenerated && (await github.lacksAction(spec.action)))
             throw new errors/* UserError */.yo(`GitHub does not have ${spec.action}. Push that commit, or name another with --action.`);
     });
     const grant = await planGrant(session, workflow, store);
-    const place = store.environment
-        ? `the environment ${store.environment} of ${github.name}`
-        : `${github.name}, for use by anyone with write access`;
-    const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, github.name)];
-    if (canTest(workflow))
+    const placeOf = (name) => store.environmentFor(name) === null
+        ? `${github.name}, for use by anyone with write access`
+        : `the environment ${store.environment} of ${github.name}`;
+    const intents = [...describeGrant(grant, workflow, placeOf), ...describeProposal(proposal, github.name)];
+    const isTested = canTest(workflow, proposal);
+    if (isTested)
         intents.push(ACCESS_TEST);
     if (intents.length === 0)
         return (0,print/* say */.c)('Nothing is left to set up.');
-    const doubts = [...listDoubts(workflow, options, github.isPrivate)];
+    const doubts = [...listDoubts(workflow, options, github.isPrivate), ...keyReaderDoubts(workflow, store)];
     if (proposal !== null)
         doubts.push(...baseDoubts(session, github, proposal), ...proposal.commit.checks);
     (0,print/* show */.W)([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
@@ -2737,11 +2879,13 @@ async function setUp(session, github, workflow, paths, edits) {
         const work = () => propose(checkout, github, proposal);
         url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
     }
-    reportHostProblems(workflow, outcomes);
+    reportHostProblems(outcomes, isTested);
     if (workflow.isGenerated)
         await testWorkflow(session, workflow, proposal, store, outcomes);
     else
         (0,print/* say */.c)(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
+    if (proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey))
+        (0,print/* say */.c)(`The workflow on ${spec.branch} has no key until the merge.`);
     if (url !== null)
         (0,print/* show */.W)(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
 }
@@ -2750,10 +2894,10 @@ async function showSetUp(session, workflow, commit) {
     rejectSecrets(commit);
     const grant = await planGrant(session, workflow, null);
     const intents = [
-        ...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub'),
+        ...describeGrant(grant, workflow, () => session.checkout.originName() ?? 'your repository on GitHub'),
         `commit the files, and open a pull request into ${workflow.spec.branch}`,
     ];
-    if (canTest(workflow))
+    if (canTest(workflow, null))
         intents.push(ACCESS_TEST);
     (0,print/* show */.W)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
     (0,print/* show */.W)(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
@@ -2772,6 +2916,12 @@ function rejectUnfinishedFiles({ project }, { commit, startsUpdate }) {
 function rejectSecrets({ refusal }) {
     if (refusal !== null)
         throw new errors/* UserError */.yo(`${refusal}\nNothing was changed. Correct that, and run this again.`);
+}
+function keyReaderDoubts({ project, names, isProtected }, store) {
+    const readers = isProtected ? listReadersOutside(project, store, names.keys.privateKey) : [];
+    if (readers.length === 0)
+        return [];
+    return [[`Only a job with this line gets the SSH key, so add it in ${(0,lists/* formatList */.ki)(readers)}:`, environmentLine(store)]];
 }
 function baseDoubts({ settings }, { defaultBranch }, { base, hasWorkflow }) {
     if (base === defaultBranch || hasWorkflow || settings.branch !== null)
@@ -2795,10 +2945,10 @@ function describeProposal(proposal, repository) {
     const pullRequest = existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`;
     return [...lines, `${pullRequest}, from ${head} into ${base}`];
 }
-function reportHostProblems(workflow, outcomes) {
+function reportHostProblems(outcomes, isTested) {
     const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
     (0,print/* say */.c)(...failed.flatMap(({ problem }) => problem ?? []));
-    const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
+    const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && isTested ? [] : login.name));
     if (unfinished.length > 0)
         throw new errors/* UserError */.yo(`The set-up is unfinished on ${(0,lists/* formatList */.ki)(unfinished)}. Fix that, and run this again.`);
 }
@@ -2934,6 +3084,7 @@ function logsInWithVault({ fleet, inventory }) {
 
 
 
+
 async function draftWorkflow(session, github, project, names, given) {
     const { io, checkout, options, questions } = session;
     const unwritable = [names.path, names.nightlyPath].find((path) => !checkout.isEditable(path));
@@ -2944,7 +3095,9 @@ async function draftWorkflow(session, github, project, names, given) {
     const chosen = withEarlierChoices(given, earlier);
     const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
     const choices = await completeChoices(chosen, project, access, session, github, names.path);
-    const spec = { ...choices, pins: pinsIn(before ?? '') };
+    const isProtected = github !== null && (await requiresPullRequests(github, choices.branch));
+    const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
+    const spec = { ...choices, environment, pins: pinsIn(before ?? '') };
     const rendered = renderWorkflow(spec, names);
     const isCurrent = before !== null && withoutDigestLine(before) === withoutDigestLine(rendered);
     const edit = { path: names.path, before, after: isCurrent ? before : rendered };
@@ -2957,11 +3110,11 @@ async function draftWorkflow(session, github, project, names, given) {
                 kept.network = 'terminal';
             else if (kept.network === 'terminal')
                 kept.network = 'public';
-            return { project, names, access, spec: kept, text: before, isGenerated: false, edits: [] };
+            return { project, names, access, spec: kept, text: before, isGenerated: false, isProtected, edits: [] };
         }
     }
     const edits = [...(before === edit.after ? [] : [edit]), ...draftNightly(project, spec, names)];
-    return { project, names, access, spec, text: edit.after, isGenerated: true, edits };
+    return { project, names, access, spec, text: edit.after, isGenerated: true, isProtected, edits };
 }
 function draftNightly({ checkout }, { network }, names) {
     const path = names.nightlyPath;

@@ -1,0 +1,91 @@
+// A workflow on any branch can read a repository's secrets, so a writer could take the key without a review. If the
+// fleet branch requires pull requests, init therefore stores the secrets in an environment that admits only that branch.
+
+import { isWorkflowPath } from '#adapters/github/merge-effect.js';
+import { UserError } from '#core/messages/errors.js';
+import type { GitHubRepository } from '#workstation/environment/github-cli.js';
+import type { Project } from '#workstation/inventory-editor/project.js';
+import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
+import { environmentOf, environmentPath, jobsOf, reads, type SecretStore } from './secret-store.js';
+
+/** `unfinished` is what an interrupted init leaves: an environment without a branch policy, and without a secret. */
+type EnvironmentState = 'missing' | 'unfinished' | 'restricted' | 'open';
+
+export async function requiresPullRequests(github: GitHubRepository, branch: string): Promise<boolean> {
+  type Branch = { readonly protected: boolean; readonly protection?: { readonly enabled?: boolean } };
+  const path = `branches/${encodeURIComponent(branch)}`;
+  const details = await github.find<Branch>(path);
+  if (!details?.protected) return false;
+  const rules = await github.find<readonly { readonly type: string }[]>(`rules/${path}?per_page=100`, [403, 404]);
+  if (rules?.some(({ type }) => type === 'pull_request')) return true;
+  const classic = await github.find<object>(`${path}/protection`, [403, 404]);
+  // Only an administrator can read a classic rule. For anyone else, it may require pull requests.
+  return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
+}
+
+/**
+ * Whether init has to create the workflow's environment, or to finish creating it.
+ * @throws UserError if the secrets cannot be confined to the fleet branch.
+ */
+export async function needsEnvironment({ names, spec }: DraftedWorkflow, store: SecretStore): Promise<boolean> {
+  const { github } = store;
+  const { branch } = spec;
+  const name = store.environmentFor(names.keys.privateKey);
+  if (name === null)
+    throw new UserError(
+      `${branch} requires pull requests, but with your ${names.path}, every branch can read the SSH key. Add "${environmentLine(store)}" to each job that uses the key, and run this again.`,
+    );
+  const state = await readState(store, name, branch);
+  if (state === 'open') throw openEnvironment(name, branch);
+  if (state !== 'restricted' && !github.isAdministrator)
+    throw new UserError(
+      `${branch} is protected, so the SSH key belongs in an environment, which only an administrator of ${github.name} can create. Nothing was changed. Ask one to run init, or to create the environment ${name} and restrict it to the branch ${branch}.`,
+    );
+  return state !== 'restricted';
+}
+
+/** The other workflows that read this secret outside the environment, and so need the repository's own copy. */
+export function listReadersOutside({ files, checkout }: Project, store: SecretStore, name: string): readonly string[] {
+  return [...files.entries.keys()].filter(isWorkflowPath).filter((path) => {
+    const text = checkout.read(path) ?? '';
+    const readers = jobsOf(text).filter((job) => reads(JSON.stringify(job), name));
+    const isConfined = readers.length > 0 && readers.every((job) => environmentOf(job) === store.environment);
+    return path !== store.names.path && reads(text, name) && !isConfined;
+  });
+}
+
+export function environmentLine({ environment, names }: SecretStore): string {
+  return `environment: { name: ${environment ?? names.environment}, deployment: false }`;
+}
+
+/** Each request follows a new look, because a PUT would replace the rules of an environment that exists by now. */
+export async function createEnvironment(store: SecretStore, name: string, branch: string): Promise<void> {
+  const path = environmentPath(name);
+  // `protected_branches` would admit every branch of a repository that has only rulesets. Any further field needs
+  // GitHub Enterprise in a private repository.
+  const policy = { protected_branches: false, custom_branch_policies: true };
+  if ((await readState(store, name, branch)) === 'missing')
+    await store.github.send('PUT', path, { deployment_branch_policy: policy });
+  if ((await readState(store, name, branch)) === 'unfinished')
+    await store.github.send('POST', `${path}/deployment-branch-policies`, { name: branch, type: 'branch' });
+  if ((await readState(store, name, branch)) !== 'restricted') throw openEnvironment(name, branch);
+}
+
+async function readState({ github }: SecretStore, name: string, branch: string): Promise<EnvironmentState> {
+  type Environment = { readonly deployment_branch_policy?: { readonly custom_branch_policies: boolean } | null };
+  type Policy = { readonly name: string; readonly type?: string };
+  const path = environmentPath(name);
+  const environment = await github.find<Environment>(path);
+  if (environment === null) return 'missing';
+  if (!environment.deployment_branch_policy?.custom_branch_policies) return 'open';
+  const policies = await github.list<Policy>(`${path}/deployment-branch-policies`, 'branch_policies');
+  if (policies.length === 0)
+    return (await github.list(`${path}/secrets`, 'secrets')).length === 0 ? 'unfinished' : 'open';
+  return policies.every((policy) => policy.name === branch && policy.type !== 'tag') ? 'restricted' : 'open';
+}
+
+function openEnvironment(name: string, branch: string): UserError {
+  return new UserError(
+    `The environment ${name} is not restricted to ${branch}, so init stores no secret there. Under the repository's Settings > Environments, choose "Selected branches and tags" with only the branch ${branch}, and run this again.`,
+  );
+}

@@ -4,6 +4,8 @@ const AUTHORIZATION = 'src/engine/reconcile/executor/step-authorization.ts';
 const mandateTest = (name: string) => ({ file: 'test/engine/reconcile/executor/step-authorization.test.ts', name });
 const observerTest = (name: string) => ({ file: 'test/engine/reconcile/executor/run-observer.long.test.ts', name });
 
+const keysTest = (name: string) => ({ file: 'test/engine/commands/former-server-keys.long.test.ts', name });
+
 const OBSERVATIONS: readonly Mutation[] = [
   {
     name: "observation: a drain rests on the servers' earlier health",
@@ -160,6 +162,34 @@ const TRUST: readonly Mutation[] = [
     from: 'healthy && voters?.healthy === voters?.total && ',
     to: '',
     test: { file: 'test/engine/commands/purge-keys.long.test.ts', name: 'is refused' },
+  },
+  {
+    name: 'trust: a demotion deletes the archive while an etcd member is down',
+    file: 'src/core/plan/role-change/delete-keys.ts',
+    from: ' && isEtcdHealthy',
+    to: '',
+    test: keysTest('another server dies'),
+  },
+  {
+    name: 'trust: a demotion deletes the archive without a snapshot of its own',
+    file: 'src/core/plan/role-change/delete-keys.ts',
+    from: '...snapshotFirst(facts,',
+    to: '...[].concat([], [] ??',
+    test: keysTest('after purge-keys has failed'),
+  },
+  {
+    name: "trust: a demotion deletes a datastore that is not the cluster's",
+    file: 'src/core/plan/role-change/delete-keys.ts',
+    from: ' && host.current?.clusterId === members.identity',
+    to: '',
+    test: keysTest('no record of this cluster'),
+  },
+  {
+    name: 'trust: keys are purged on a removed machine that has another use',
+    file: 'src/core/status/purge-keys/plan.ts',
+    from: 'return checkRemovedHost(facts, host)',
+    to: 'return null',
+    test: keysTest('nothing is deleted on a removed server'),
   },
   {
     name: 'trust: a purge relies on what it saw before the prompt',

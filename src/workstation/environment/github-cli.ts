@@ -74,6 +74,19 @@ export class GitHubRepository {
     await gh(this.server, ['secret', 'set', name, '--repo', `${this.server}/${this.name}`, ...scope], value);
   }
 
+  /** Whether a ruleset or a classic rule keeps writers from pushing to the branch without a pull request. */
+  async requiresPullRequests(branch: string): Promise<boolean> {
+    type Branch = { readonly protected: boolean; readonly protection?: { readonly enabled?: boolean } };
+    const path = `branches/${encodeURIComponent(branch)}`;
+    const details = await this.find<Branch>(path);
+    if (!details?.protected) return false;
+    const rules = await this.find<readonly { readonly type: string }[]>(`rules/${path}?per_page=100`, [403, 404]);
+    if (rules?.some(({ type }) => type === 'pull_request')) return true;
+    const classic = await this.find<object>(`${path}/protection`, [403, 404]);
+    // Only an administrator can read a classic rule. For anyone else, it may require pull requests.
+    return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
+  }
+
   /** Whether the commit of a `uses:` value is missing. An Enterprise Server may get it from github.com instead. */
   async lacksAction(action: string): Promise<boolean> {
     if (this.server !== 'github.com') return false;

@@ -35,9 +35,7 @@ export function planPurge(name: string, facts: Facts, status: ClusterStatus, evi
   const [server] = facts.members.apiServers;
   const lacksSnapshot = status.datastore === 'etcd' && status.snapshot.state !== 'found';
   const deletesNewestSnapshot = status.snapshot.state === 'found' && status.snapshot.host === name;
-  const steps: Step[] = [
-    { action: 'purge-keys', host: name, paths, why: 'The host is no longer a server.' },
-  ];
+  const steps: Step[] = [{ action: 'purge-keys', host: name, paths, why: 'The host is no longer a server.' }];
   if (server !== undefined && (lacksSnapshot || deletesNewestSnapshot))
     steps.unshift({ action: 'snapshot', host: server.name, why: `The data on ${name} may be the latest backup.` });
   return {

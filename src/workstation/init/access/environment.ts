@@ -3,25 +3,12 @@
 
 import { isWorkflowPath } from '#adapters/github/merge-effect.js';
 import { UserError } from '#core/messages/errors.js';
-import type { GitHubRepository } from '#workstation/environment/github-cli.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
 import { environmentOf, environmentPath, jobsOf, reads, type SecretStore } from './secret-store.js';
 
 /** `unfinished` is what an interrupted init leaves: an environment without a branch policy, and without a secret. */
 type EnvironmentState = 'missing' | 'unfinished' | 'restricted' | 'open';
-
-export async function requiresPullRequests(github: GitHubRepository, branch: string): Promise<boolean> {
-  type Branch = { readonly protected: boolean; readonly protection?: { readonly enabled?: boolean } };
-  const path = `branches/${encodeURIComponent(branch)}`;
-  const details = await github.find<Branch>(path);
-  if (!details?.protected) return false;
-  const rules = await github.find<readonly { readonly type: string }[]>(`rules/${path}?per_page=100`, [403, 404]);
-  if (rules?.some(({ type }) => type === 'pull_request')) return true;
-  const classic = await github.find<object>(`${path}/protection`, [403, 404]);
-  // Only an administrator can read a classic rule. For anyone else, it may require pull requests.
-  return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
-}
 
 /**
  * Whether init has to create the workflow's environment, or to finish creating it.

@@ -8,7 +8,6 @@ import { withoutPlainSecrets } from '#workstation/inventory-editor/plain-secrets
 import type { Project } from '#workstation/inventory-editor/project.js';
 import { linesOf } from '#workstation/inventory-editor/unpublished.js';
 import { say, show } from '#workstation/terminal/print.js';
-import { requiresPullRequests } from '../access/environment.js';
 import { type Access, planAccess } from '../access/logins.js';
 import type { InitSession } from '../session.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
@@ -50,7 +49,7 @@ export async function draftWorkflow(
   const chosen = withEarlierChoices(given, earlier);
   const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
   const choices = await completeChoices(chosen, project, access, session, github, names.path);
-  const isProtected = github !== null && (await requiresPullRequests(github, choices.branch));
+  const isProtected = github !== null && (await github.requiresPullRequests(choices.branch));
   const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
   const spec = { ...choices, environment, pins: pinsIn(before ?? '') };
 

@@ -97,5 +97,31 @@ const SETUP: readonly Mutation[] = [
   },
 ];
 
-/** The review of a pull request, the state record and `init`. */
-export const GITHUB_MUTATIONS: readonly Mutation[] = [...REVIEW, ...SETUP];
+const hostTextTest = { file: 'test/engine/commands/invocation/host-text.test.ts', name: 'eight characters' };
+
+const HOST_TEXT: readonly Mutation[] = [
+  {
+    name: 'secrets: a cut leaves half of an encrypted value',
+    file: 'src/engine/revisions/secrets/placeholders.ts',
+    from: 'widenCuts(text, spellings)',
+    to: 'text',
+    test: hostTextTest,
+  },
+  {
+    name: 'secrets: a colour hides a secret from the masks',
+    file: 'src/adapters/hosts/remote/redact-secrets.ts',
+    from: 'output.replace(ESCAPE_SEQUENCE, stripVTControlCharacters)',
+    to: 'output',
+    test: hostTextTest,
+  },
+  {
+    name: 'secrets: a password with a slash stays in a URL',
+    file: 'src/adapters/hosts/remote/redact-secrets.ts',
+    from: '.replace(URL_WITH_COLON,',
+    to: '.replace(/$^/,',
+    test: hostTextTest,
+  },
+];
+
+/** The review of a pull request, the state record, `init` and the secrets in reports. */
+export const GITHUB_MUTATIONS: readonly Mutation[] = [...REVIEW, ...SETUP, ...HOST_TEXT];

@@ -34,9 +34,9 @@ export function textsIn(value: Value): readonly string[] {
 }
 
 /** Above the length of any valid name or address. */
-export const MAX_SHOWN_LENGTH = 300;
+const MAX_SHOWN_LENGTH = 300;
 
-/** Formats a value for a message. */
+/** Formats a value for a message. Only the start is kept, because a cut in the middle could drop a secret's label. */
 export function show(value: Value): string {
   const text = JSON.stringify(value);
   return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;

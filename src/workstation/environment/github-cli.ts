@@ -2,7 +2,7 @@
 // fork gh would choose the parent. Values go to gh's standard input, since other users can read a process's arguments.
 // Only `gh api` and `gh secret set` are used, which the old versions of gh in Linux distributions have too.
 
-import { oneLine } from '#adapters/hosts/ssh/failures.js';
+import { oneLine } from '#adapters/hosts/remote/output.js';
 import { execute } from '#adapters/hosts/ssh/process.js';
 import { UserError } from '#core/messages/errors.js';
 import type { Checkout } from '#workstation/inventory-editor/checkout.js';

@@ -10,7 +10,7 @@
 
 import { dockerCommand, type Host } from '#core/fleet/fleet.js';
 import { quote } from '#core/text/quoting.js';
-import { shortenLine } from '../remote/output.js';
+import { shortenLine } from '#core/text/shorten.js';
 import { redactSecrets, rememberSecret } from '../remote/redact-secrets.js';
 import type { Connection } from '../ssh/connection.js';
 

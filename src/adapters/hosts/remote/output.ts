@@ -1,6 +1,8 @@
+import { shortenLine } from '#core/text/shorten.js';
 import { redactSecrets } from './redact-secrets.js';
 
 const NON_PRINTING = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
+const SPACING = /[\p{C}\p{Z}]+/gu;
 
 /** The first non-empty line of a program's output, truncated and without secrets or control characters. */
 export function firstLine(text: string): string {
@@ -14,9 +16,9 @@ export function firstLine(text: string): string {
     .replace(/[.\s]+$/, '');
 }
 
-/** Cuts the middle out of a long line, because Go programs, such as Docker and k3s, put the cause at the end. */
-export function shortenLine(line: string): string {
-  return line.length > 400 ? `${line.slice(0, 200)}…${line.slice(-200)}` : line;
+/** Like `firstLine`, but joins all the lines. */
+export function oneLine(text: string): string {
+  return shortenLine(redactSecrets(text).replace(SPACING, ' ').trim());
 }
 
 /** Scripts print records of the form `KEY VALUE`. This returns the values of one key. */

@@ -8,14 +8,18 @@
 //
 // A host chooses the text, so every pattern must take linear time. See `firstOccurrence`.
 
+import { stripVTControlCharacters } from 'node:util';
 import { anyOf } from '#core/text/patterns.js';
 import { isSecretName, MIN_SECRET_LENGTH } from '#core/text/secret-names.js';
 
 const MASK = '***';
+const ESC = '\x1b';
 
 /** A token that the user chose matches no pattern, so the values that this process has read are masked as well. */
 const knownSecrets = new Set<string>();
 
+/** `stripVTControlCharacters` takes quadratic time on a long sequence that never ends, so it gets short pieces. */
+const ESCAPE_SEQUENCE = new RegExp(`${ESC}[^${ESC}]{0,200}(?:${ESC}\\\\)?`, 'g');
 const SURROUNDING_QUOTES = /^["']|["']$/g;
 /** The part of the k3s token `K10HASH::USER:PASSWORD` that precedes the password. */
 const K3S_TOKEN_PREFIX = /^K10\w*::\w+:/;
@@ -50,7 +54,8 @@ function extractConfidentialPart(value: string): string {
 }
 
 /**
- * Masks everything that may be a secret in a host's output, in three passes:
+ * Removes the colours from a host's output, because they can separate a secret from its label. Then masks everything
+ * that may be a secret, in three passes:
  *
  * 1. The file contents that a parser error quotes. This is first, because it needs the error's exact words.
  * 2. The known secrets. A pattern could mask just a part of one, and the remainder would then not be recognised.
@@ -59,13 +64,12 @@ function extractConfidentialPart(value: string): string {
  * If Compose reports a syntax error in `.env`, the first pass replaces the whole output. Set `isK3sLog` for the log of
  * a unit or a container, whose other lines are still useful. Only the rest of the error's line is then masked.
  */
-export function redactSecrets(text: string, { isK3sLog = false } = {}): string {
+export function redactSecrets(output: string, { isK3sLog = false } = {}): string {
+  const text = output.replace(ESCAPE_SEQUENCE, stripVTControlCharacters);
   const isEnvFileError = !isK3sLog && ENV_SYNTAX_ERROR.test(text);
   const withoutQuotedSource = isEnvFileError ? describeEnvSyntaxError(text) : maskQuotedSource(text);
-  return maskKnownSecrets(withoutQuotedSource)
-    .replace(ANY_TOKEN, MASK)
-    .replace(URL_CREDENTIALS, MASK)
-    .replace(LABELLED_SECRET, `$1${MASK}`);
+  const withoutTokens = maskKnownSecrets(withoutQuotedSource).replace(ANY_TOKEN, MASK);
+  return maskUrlCredentials(withoutTokens).replace(LABELLED_SECRET, `$1${MASK}`);
 }
 
 /**
@@ -75,8 +79,10 @@ export function redactSecrets(text: string, { isK3sLog = false } = {}): string {
  */
 export function maskTrailingText(value: string): string {
   const fromFirstSeparator = /([\s=]).*/s;
-  const credentials = /(?<=:\/\/)[^/]+(?=@)/;
-  return value.replace(fromFirstSeparator, `$1${MASK}`).replace(credentials, MASK);
+  const masked = value.replace(fromFirstSeparator, `$1${MASK}`);
+  // If an "@" follows the separator, that separator may be in the middle of a URL's password.
+  const mayCutPassword = fromFirstSeparator.exec(value)?.[0].includes('@');
+  return mayCutPassword ? masked.replace(/(?<=:\/\/).*/s, MASK) : maskUrlCredentials(masked);
 }
 
 /** One secret can contain another, so the longest is masked first. */
@@ -168,6 +174,21 @@ const ANY_TOKEN = new RegExp(anyOf(K3S_TOKEN, MESH_KEY, BOOTSTRAP_TOKEN), 'g');
 
 /** The `user:password` in `https://user:password@host`. */
 const URL_CREDENTIALS = /(?<=:\/\/)[^\s/]+(?=@)/g;
+/** From `user:` or `host:` to the end of the word. After what looks like a port, a quote also ends the URL, as in JSON. */
+const URL_WITH_COLON = /(?<=:\/\/)[^\s/:[]*:(?:\d+[/"][^\s"]*|\S*)/g;
+/** Go takes a password's text before its first "/" for a port, and quotes it. */
+const INVALID_PORT = /(?<=invalid port \\?":)\S+?(?=\\?" after host|\s|$)/g;
+
+/**
+ * A password may contain "/", so `user:12/ab@host` cannot be told from `host:12/path@name`. Both are masked up to their
+ * last "@", unless that one starts an image's digest, as in `registry:5000/image@sha256:…`.
+ */
+function maskUrlCredentials(text: string): string {
+  return text
+    .replace(URL_WITH_COLON, (url) => url.replace(/^.*@(?!sha\d+:)/, `${MASK}@`))
+    .replace(URL_CREDENTIALS, MASK)
+    .replace(INVALID_PORT, MASK);
+}
 
 // --- Secrets that are recognised by the label in front of them
 

@@ -11,9 +11,10 @@ import { type Clocks, readAwake, runningTime, sleptFromNow } from '#adapters/os/
 import type { HostConnection } from '#core/fleet/fleet.js';
 import { messageOf } from '#core/messages/errors.js';
 import type { Unreachable } from '#core/state/observed/host.js';
+import { oneLine } from '../remote/output.js';
 import { redactSecrets } from '../remote/redact-secrets.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
-import { answered, loginFailure, oneLine, unreachable } from './failures.js';
+import { answered, loginFailure, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
 import { Process, type ProcessResult } from './process.js';
 import { frame, frameToFinish } from './script-frame.js';

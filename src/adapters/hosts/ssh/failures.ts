@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { bareOption } from '#core/messages/option-names.js';
 import type { LoginFault, Unreachable } from '#core/state/observed/host.js';
 import { sentence } from '#core/text/sentences.js';
-import { redactSecrets } from '../remote/redact-secrets.js';
+import { oneLine } from '../remote/output.js';
 
 /** `cause` includes any evidence. The connector prefixes the message with the host name. */
 export function unreachable(cause: string, fix?: string): Unreachable {
@@ -156,12 +156,4 @@ export function hostKeyFailure(log: string, line: string, usesUserSshConfig: boo
     ...answered(unreachable(cause, fix)),
     login: { kind: 'host-key', cause, evidence, fix, knownHostsLine: line },
   };
-}
-
-/** Collapses output to one line without control characters. Long output is truncated from the start. */
-export function oneLine(text: string): string {
-  const line = redactSecrets(text)
-    .replace(/[\p{C}\p{Z}]+/gu, ' ')
-    .trim();
-  return line.length > 600 ? `…${line.slice(-600)}` : line;
 }

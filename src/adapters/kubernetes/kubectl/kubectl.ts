@@ -6,7 +6,7 @@
 
 import { randomUUID } from 'node:crypto';
 import type { K3sCommands } from '#adapters/hosts/hosts.js';
-import { redactSecrets } from '#adapters/hosts/remote/redact-secrets.js';
+import { oneLine } from '#adapters/hosts/remote/output.js';
 import { remoteScript } from '#adapters/hosts/remote/script.js';
 import type { Connection, Result } from '#adapters/hosts/ssh/connection.js';
 import { isLoopback, parseJoinUrl } from '#core/fleet/join-urls.js';
@@ -134,30 +134,22 @@ function parseResults(stdout: string, mark: string, host: string): readonly Kube
   // carriage return, and the call would then get the status of the next one.
   const each = new RegExp(`([^]*?)\\n${mark} (\\d+) ([^\\n]*)\\n`, 'g');
   return [...stdout.matchAll(each)].map(([, text = '', status, stderr = '']) =>
-    status === '0'
-      ? { kind: 'ok', text }
-      : callFailure('refused', `${host}: ${stderr.trim() || `exit status ${status}`}`),
+    status === '0' ? { kind: 'ok', text } : refusal(host, stderr.trim() || `exit status ${status}`),
   );
 }
 
 /** The result of a call for which the script printed nothing. */
 function scriptFailure(host: string, result: Result): KubectlResult {
-  if (result.kind === 'unreachable') return callFailure('unreachable', result.message);
+  if (result.kind === 'unreachable') return { kind: 'unreachable', why: result.message };
   if (result.kind === 'timed-out') {
-    return callFailure('timed-out', `${host}: kubectl timed out after ${result.seconds} seconds`);
+    return { kind: 'timed-out', why: `${host}: kubectl timed out after ${result.seconds} seconds` };
   }
   const error = result.kind === 'exited' ? result.stderr.trim() : '';
-  return callFailure('refused', `${host}: ${error || 'kubectl did not run'}`);
+  return refusal(host, error || 'kubectl did not run');
 }
 
-function callFailure(kind: 'refused' | 'unreachable' | 'timed-out', why: string): KubectlResult {
-  // Remote output is untrusted, so it is reduced to one short line without control characters.
-  return {
-    kind,
-    why: redactSecrets(why)
-      .replace(/\p{Cc}+/gu, ' ')
-      .slice(0, 400),
-  };
+function refusal(host: string, error: string): KubectlResult {
+  return { kind: 'refused', why: `${host}: ${oneLine(error)}` };
 }
 
 /** `object` must include `apiVersion` and `kind`. */

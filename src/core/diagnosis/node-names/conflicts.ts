@@ -2,8 +2,8 @@ import { NODE_NAME } from '#core/fleet/variables.js';
 import { STATUS } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
-import { MAX_NAME_LENGTH } from '#core/state/node-names/host-to-node-mapping.js';
 import type { NameConflict } from '#core/state/observed/observation.js';
+import { shortenLine } from '#core/text/shorten.js';
 import { restartService } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 import { adviseRename, adviseRenameInWords, describeRename, findSecondNode } from './advice.js';
@@ -28,7 +28,7 @@ export const wrongMachine: HostDetector = (facts, host) => {
     return { ...finding(cause, fix), others: [duplicate.name] };
   }
   if (conflict === undefined) return null;
-  const shortened = { ...conflict, reported: conflict.reported.slice(0, MAX_NAME_LENGTH) };
+  const shortened = { ...conflict, reported: shortenLine(conflict.reported) };
   return { ...explainConflict(facts, host, shortened), others: conflict.other === null ? [] : [conflict.other] };
 };
 
@@ -148,7 +148,7 @@ export function describeRenamedServer(facts: Facts): Finding | null {
   if (host === undefined || !memberName) return null;
   const { name, nodeName, sources } = host.host;
   const isNameDeclared = sources.has(NODE_NAME);
-  if (!isNameDeclared) return explainRenamedHost(facts, host, (nodeName ?? '').slice(0, MAX_NAME_LENGTH), memberName);
+  if (!isNameDeclared) return explainRenamedHost(facts, host, shortenLine(nodeName ?? ''), memberName);
   const cause =
     `The inventory declares ${name} as node ${nodeName}, ` +
     `but its etcd member has the name ${memberName}, and cannot be renamed.`;

@@ -1,7 +1,8 @@
+import { shortenLine } from '#core/text/shorten.js';
 import type { ClusterState } from '../cluster-state.js';
 import type { DesiredHost } from '../desired.js';
 import type { Members } from '../etcd/members.js';
-import { MAX_NAME_LENGTH, withNodeNames } from '../node-names/host-to-node-mapping.js';
+import { withNodeNames } from '../node-names/host-to-node-mapping.js';
 import type { ReachedHost, Unreachable } from '../observed/host.js';
 import { valueOr } from '../observed/known.js';
 import type { NodeMapping } from '../observed/observation.js';
@@ -122,7 +123,7 @@ function findSubstituteObservation(candidate: Candidate): Unreachable | null {
   const isFormerHost = entry.listedAt !== undefined;
   if (!isFormerHost && !isFailedServer(candidate)) return null;
   if (!isFormerHost && isOtherMachine(candidate)) {
-    const reported = machine.nodeName?.slice(0, MAX_NAME_LENGTH);
+    const reported = shortenLine(machine.nodeName ?? '');
     const message = `The machine at the address of ${name} reports the node name ${reported}.`;
     return { kind: 'unreachable', answersSsh: true, message };
   }

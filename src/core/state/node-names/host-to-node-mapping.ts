@@ -20,9 +20,6 @@ import { type ManagedCluster, NameSources } from './sources.js';
 // For example, the agent n4 is cloned from n3 and reports the name n3. If that were believed, n4 would be an agent with
 // an etcd member, and an apply would remove the member of the healthy n3.
 
-/** The longest node name that Kubernetes accepts. A host may report any text, so messages cut it to this length. */
-export const MAX_NAME_LENGTH = 253;
-
 /** The node name of each host, by inventory name. It is null if it is unknown or cannot be believed. */
 type Names = NodeMapping['names'];
 

@@ -3,7 +3,6 @@ import { addAbortListener, once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
-import { stripVTControlCharacters } from 'node:util';
 import { redactSecrets } from '#adapters/hosts/remote/redact-secrets.js';
 import { runningTimeout } from '#adapters/os/running-time.js';
 import { asset } from '#assets.js';
@@ -44,7 +43,7 @@ export async function runOperatorCommand(
   });
   const output = child.stdout as Readable;
   const lines = createInterface({ input: output });
-  lines.on('line', (line) => io.logger.info(`      | ${redactSecrets(stripVTControlCharacters(line))}`));
+  lines.on('line', (line) => io.logger.info(`      | ${redactSecrets(line)}`));
   const logged = new Promise((resolve) => lines.on('close', resolve));
   const endProcessGroup = (): void => void child.stdio[3]?.destroy();
   const { signal: timeout, cancel } = runningTimeout(timeoutSeconds);

@@ -6,8 +6,8 @@
 
 import { PREFIX } from '#core/fleet/variables.js';
 import type { ConfidentialValue } from '#core/inventory/inventory.js';
-import { MAX_SHOWN_LENGTH } from '#core/inventory/value.js';
 import { shellWord } from '#core/text/quoting.js';
+import { widenCuts } from '#core/text/shorten.js';
 import type { Replace } from './map-strings.js';
 import { isOrdinary } from './ordinary-values.js';
 import { findPublicTexts, type Reading } from './public-text.js';
@@ -35,8 +35,9 @@ export function createReplacer(values: readonly ConfidentialValue[], readings: r
   const placeholders = new Map<string, string | null>();
   for (const value of values)
     for (const spelling of listSpellings(value.text)) placeholders.set(spelling.toLowerCase(), placeholderOf(value));
+  const spellings = [...placeholders.keys()];
 
-  for (const publicText of findPublicTexts(buildPattern(placeholders.keys()), values, readings)) {
+  for (const publicText of findPublicTexts(buildPattern(spellings), values, readings)) {
     const placeholder = placeholders.get(publicText);
     placeholders.set(publicText, null);
     if (!placeholder || placeholder === UNUSED_PLACEHOLDER) continue;
@@ -48,7 +49,7 @@ export function createReplacer(values: readonly ConfidentialValue[], readings: r
 
   const pattern = buildPattern(placeholders.keys());
   return (text) =>
-    text.replace(pattern, (found) => {
+    widenCuts(text, spellings).replace(pattern, (found) => {
       const placeholder = placeholders.get(found.toLowerCase());
       if (placeholder === null) return found;
       // A match is not in the table if, for example, it is the whole of an overlong value.
@@ -58,20 +59,19 @@ export function createReplacer(values: readonly ConfidentialValue[], readings: r
 
 /** The forms in which a value can appear in a message. */
 function listSpellings(value: string): readonly string[] {
-  const written = value.slice(0, MAX_SPELLING_LENGTH);
   // Such as `/data` for `~/data/`, `example.org` for `.example.org`, and `fd00::1` for `[fd00::1]`.
-  const normalized = written.replace(/^(?:~|\.+|\[)|(?:\/+|\])$/g, '');
+  const normalized = value.replace(/^(?:~|\.+|\[)|(?:\/+|\])$/g, '');
   const inDoubleQuotes = (text: string): string => JSON.stringify(text).slice(1, -1);
   const inSingleQuotes = (text: string): string => text.replaceAll("'", "'\\''");
-  const whole = [written, normalized].flatMap((text) => [
+  // A host's line loses its final full stop, and may have its spaces collapsed.
+  const inLine = value.replace(/\s+/g, ' ').replace(/\.$/, '');
+  const spellings = [value, normalized, inLine].flatMap((text) => [
     text,
     inDoubleQuotes(text),
     inSingleQuotes(text),
     shellWord(text),
   ]);
-  // A message quotes only the start of a long value.
-  const shortened = inDoubleQuotes(written).slice(0, MAX_SHOWN_LENGTH - 1);
-  return [...whole, shortened].filter((text) => !isOrdinary(text));
+  return spellings.filter((text) => !isOrdinary(text));
 }
 
 /** Matches the longest of these texts, in any case, unless it is only part of a word. */
@@ -81,7 +81,7 @@ function buildPattern(texts: Iterable<string>): RegExp {
 }
 
 function toAlternative(text: string): string {
-  const escaped = text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const escaped = text.slice(0, MAX_SPELLING_LENGTH).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   if (text.length >= MAX_SPELLING_LENGTH) return `${escaped}.*`;
   const startOfWord = /^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : '';
   const endOfWord = /[a-z\d]$/.test(text) ? '(?![a-z\\d])' : '';

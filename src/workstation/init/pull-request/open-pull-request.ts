@@ -1,7 +1,7 @@
 // Commits init's files and opens their pull request. Git and GitHub show how far an earlier run has come.
 
 import { spawnSync } from 'node:child_process';
-import { oneLine } from '#adapters/hosts/ssh/failures.js';
+import { oneLine } from '#adapters/hosts/remote/output.js';
 import { ENABLED, PINS } from '#core/fleet/variables.js';
 import { UserError } from '#core/messages/errors.js';
 import type { GitHubRepository } from '#workstation/environment/github-cli.js';

@@ -5,7 +5,7 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { probeHost } from '#adapters/hosts/probes/preflight.js';
+import { probeHost, REQUEST_FUNCTIONS } from '#adapters/hosts/probes/preflight.js';
 import type { Connection, Result } from '#adapters/hosts/ssh/connection.js';
 import { isNotRunning, known, valueOr } from '#core/state/observed/known.js';
 import { command } from '../../../helpers/command.js';
@@ -56,6 +56,11 @@ test.for(['bash', 'busybox'])('the probe measures a host with %s', async (tools,
     clockOffset: known(expect.toSatisfy(({ min, max }) => min > 0 && min <= 600_000 && max >= 600_000)),
     etcd: known('CORRUPT'),
   });
+});
+
+test('a long response is not cut inside a word, which may be a secret', async () => {
+  const { port } = await listen((_, response) => response.end(`start ${'zebra'.repeat(300)}`));
+  expect(await command('sh', ['-c', `${REQUEST_FUNCTIONS}\nrequest 127.0.0.1 ${port} /`])).toMatch(/start …\s*$/);
 });
 
 test('missing output is unknown', async () => {

@@ -1,10 +1,10 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test, vi } from 'vitest';
 import { parseProject } from '#adapters/hosts/compose/inspect-project.js';
-import { readLog } from '#adapters/hosts/probes/logs.js';
+import { findLikeliestLine, readLog, relevantLines } from '#adapters/hosts/probes/logs.js';
 import { datastoreResult } from '#adapters/hosts/recovery/datastore.js';
 import { describeFailure, run } from '#adapters/hosts/remote/command.js';
-import { redactSecrets, rememberPassword } from '#adapters/hosts/remote/redact-secrets.js';
+import { maskTrailingText, redactSecrets, rememberPassword } from '#adapters/hosts/remote/redact-secrets.js';
 import type { Connection } from '#adapters/hosts/ssh/connection.js';
 import { loginFailure } from '#adapters/hosts/ssh/failures.js';
 import { buildObservation } from '#adapters/hosts/systemd/observation.js';
@@ -105,6 +105,10 @@ test.each([
   'failed to validate token: CA cert validation failed',
   'unable to load the private key: x509: malformed certificate',
   'Unable to authenticate the request: invalid bearer token',
+  'pull registry:5000/image@sha256:0a1b',
+  'pull https://registry:5000/team/image:v1@sha256:0a1b',
+  'GET https://[fd00::1]:6443/users/a@b',
+  '{"url":"https://n1:2379/health","caller":"v3@v3.5.1/retry.go"}',
 ])('%j is kept', (text) => {
   expect(redactSecrets(text)).toBe(text);
 });
@@ -113,6 +117,9 @@ test.each([
   ['-', ''],
   ['--key', ''],
   ['K10', ''],
+  ['://a:', ''],
+  ['://a:1/@sha256:', ''],
+  ['invalid port ', ''],
   ['read load ', ''],
   ['unexpected character ', ''],
   ['level=warning msg="The ', ''],
@@ -122,6 +129,43 @@ test.each([
   // Vitest's own timeout cannot interrupt a regular expression.
   const redacted = runInNewContext('redactSecrets(text)', { redactSecrets, text }, { timeout: 20_000 });
   expect(end === '' ? redacted === text : redacted.startsWith('.env has a syntax error')).toBe(true);
+});
+
+test('a colour code that never ends does not hang', () => {
+  const text = '\x1b'.padEnd(2 ** 20, ';#');
+  expect(runInNewContext('redactSecrets(text)', { redactSecrets, text }, { timeout: 20_000 })).toMatch(/;$/);
+});
+
+test('the fatal line of a coloured log is chosen, without its colours or its token', () => {
+  const log = '\x1b[31mFATA\x1b[0m[0001] no join \x1b[31mtoken\x1b[0m=zebra\r\n\x1b[36mINFO\x1b[0m[0001] Stopping';
+  expect(findLikeliestLine(relevantLines(log, { isK3sLog: true }))).toBe('FATA[0001] no join token=***');
+});
+
+test.each(['Ab3/x9+Lm', '123/x9', '/x9', 'a/b@c/d', 'a"b/c', 'a/b'.repeat(99)])(
+  'a URL loses the password %j',
+  (password) => {
+    const url = `https://robot:${password}@registry:5000/image@sha256:0a`;
+    for (const mask of [redactSecrets, maskTrailingText])
+      expect(mask(url)).toBe('https://***@registry:5000/image@sha256:0a');
+  },
+);
+
+test('Go does not give away the start of a password that it takes for a port', () => {
+  const error = 'parse "https://robot:Ab3/x9@n1": invalid port ":Ab3" after host';
+  expect(redactSecrets(error)).toBe('parse "https://***@n1": invalid port ":***" after host');
+});
+
+test.each(['https://robot:zebra/1==@n1', 'https://robot:zebra 1@n1', 'https://n1:6443 token: a@zebra'])(
+  'the setting %j does not publish its secret',
+  (setting) => expect(maskTrailingText(setting)).toBe('https://***'),
+);
+
+test('kubectl keeps the cause at the end of a long error, and the advice after a long SSH banner', async () => {
+  const long = `${'banner '.repeat(200)}Permission denied (publickey).`;
+  expect(JSON.stringify((await messagesFor(long)).kubectl)).toContain('Permission denied');
+  const failure = loginFailure(long);
+  const kubectl = kubectlOn('n1', { run: async () => failure }, { kubectl: [], k3s: [], dataDir: '' });
+  expect(await kubectl.run([{ args: [] }])).toEqual([{ kind: 'unreachable', why: failure.message }]);
 });
 
 test('a known password is masked in the form that it has in a URL', () => {

@@ -122,6 +122,37 @@ const AUTHORIZED_STEPS: readonly Mutation[] = [
 
 const TRUST: readonly Mutation[] = [
   {
+    name: 'trust: exchanged addresses exchange two roles',
+    file: 'src/core/state/node-names/conflict-rules.ts',
+    from: 'checkExchange, ',
+    to: '',
+    test: {
+      file: 'test/core/state/node-names/exchanged-addresses.long.test.ts',
+      name: 'until they are corrected, under systemd',
+    },
+  },
+  {
+    name: 'trust: an interrupted move is taken for exchanged addresses',
+    file: 'src/core/state/node-names/conflict-rules.ts',
+    from: ' || record.pending?.commits.length',
+    to: '',
+    test: { file: 'test/core/state/node-names/exchanged-addresses.long.test.ts', name: 'is reverted' },
+  },
+  {
+    name: 'trust: an edit before the named base is taken for exchanged addresses',
+    file: 'src/core/state/node-names/conflict-rules.ts',
+    from: ' || record.commit !== sources.state.intent.baseCommit',
+    to: '',
+    test: { file: 'test/core/state/node-names/exchanged-addresses.long.test.ts', name: 'that the operator names' },
+  },
+  {
+    name: 'trust: a swap by the role controller is taken for exchanged addresses',
+    file: 'src/core/state/node-names/conflict-rules.ts',
+    from: ' && !each.before.eligible',
+    to: '',
+    test: { file: 'test/core/state/node-names/exchanged-addresses.long.test.ts', name: 'has swapped two hosts' },
+  },
+  {
     name: 'trust: a silent host is taken for a server that works',
     file: 'src/core/state/node-names/dead-server.ts',
     from: 'sources.isReady(node)',

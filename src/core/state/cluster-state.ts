@@ -57,6 +57,8 @@ export interface Intent {
   /** The commit that this run applies, and its repository. */
   readonly head: string;
   readonly repository: string;
+  /** The commit that the hosts' `before` comes from. It need not be the last applied one. */
+  readonly baseCommit?: string | null;
   /** The head's ancestry relative to the last applied commit. */
   readonly relation: Relation;
   /** Set if the head does not descend from what was applied. The refusal of a stale commit describes it. */

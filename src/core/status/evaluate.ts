@@ -102,7 +102,7 @@ function findProblemsOfHosts(
   if (listHostsWithoutLogin(facts).length > 0) return [];
   // If only the guards are left of a cluster, as after an uninstall, the problems of its hosts would bury that cause.
   if (listHostsWithOrphanedGuards(facts).length > 0) return [];
-  return facts.hosts.flatMap((host) => {
+  const problems = facts.hosts.flatMap((host) => {
     // A host that reports another's node name puts that one in doubt too, so it keeps its error even while it leaves.
     const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
     if (host.entry.leaving && !hasNameConflict) return findLeavingHostProblem(facts, host, apply) ?? [];
@@ -110,6 +110,8 @@ function findProblemsOfHosts(
     if (problem === null) return [];
     return canApply ? withPlannedFix(problem, host, apply) : problem;
   });
+  // Two hosts with exchanged addresses have the same problem.
+  return [...new Map(problems.map((each) => [`${each.hosts.toSorted()} ${each.advice.text}`, each])).values()];
 }
 
 /**

@@ -58,6 +58,13 @@ function explainConflict(facts: Facts, host: HostFacts, conflict: NameConflict):
         `The machine at the address of ${name} reports the node name ${reported}, which seems to belong to ${other}.`,
         `${IF_EXCHANGED} If the machine is ${name}, ${rename}. ${describeDeclaring(host, reported)}`,
       );
+    case 'exchanged': {
+      const [server, agent] = host.host.role === 'server' ? [name, other] : [other, name];
+      return finding(
+        `The addresses of ${server} and ${agent} seem to be exchanged: that of the server ${server} leads to an agent, and that of the agent ${agent} to a server.`,
+        'Correct ansible_host for both, or your SSH configuration, then run this again.',
+      );
+    }
     case 'borrowed': {
       const cause = `${name} reports the node name ${reported}, but its k3s still runs under the node name of ${other}.`;
       return adviseRename(facts, host, cause, null);

@@ -14,6 +14,7 @@ import type { NameSources } from './sources.js';
 //   duplicate    Another host uses the same name, and has the better right to it.
 //   undecided    Another host uses the same name, and neither has the better right.
 //   taken        The name belongs to another host, although that host does not report it.
+//   exchanged    Another host and this one lead to machines that have each other's role.
 //   renamed      The cluster knows the host by an earlier name.
 //   borrowed     The host's k3s runs as the node of another host, which is stopped.
 //   unconfirmed  Nothing but the host's own report supports the name.
@@ -50,7 +51,7 @@ function selectRules(sources: NameSources, { entry, reported }: Report): readonl
   const isOutage = sources.cluster.nodes === null;
   if (isOutage) return [checkDuplicate, checkSwapInOutage];
   if (!sources.isRegistered(reported)) return [checkDuplicate, checkChangedHostname, checkBorrowedNode];
-  return [checkDuplicate, checkOtherOwner, checkRecoveryRecord, checkMemberName, checkConfirmation];
+  return [checkDuplicate, checkOtherOwner, checkRecoveryRecord, checkMemberName, checkExchange, checkConfirmation];
 }
 
 /** Null if the host reports no name, or one that may be believed. */
@@ -217,6 +218,25 @@ function checkMemberName(sources: NameSources, { entry, reported }: Report): Obj
   // If a host uses the old name, the member may be that host's, and so does not show a change of hostname.
   if (sources.isUsedByAnyHost(oldName)) return null;
   return { kind: 'renamed', expected: oldName };
+}
+
+/**
+ * On a mesh VPN, nothing in the inventory may point to a host's Node. If the addresses of the server n3 and the agent
+ * n4 are exchanged there, only their role files show it, and an apply would exchange the roles of the two machines.
+ * An edit since the last apply, unfinished work or the collection's role controller would explain those files too.
+ */
+function checkExchange(sources: NameSources, { entry }: Report): Objection | null {
+  const { record } = sources.cluster;
+  if (!record || record.commit !== sources.state.intent.baseCommit || record.pending?.commits.length) return null;
+  const hasOtherRole = (each: DesiredHost): boolean => {
+    const { name, role, nodeName } = each.host;
+    const isSettled = each.before?.role === role && !each.before.eligible && !record.pending?.deferred.includes(name);
+    const differs = sources.observationOf(each)?.roleFile === (role === 'server' ? 'agent' : 'server');
+    return isSettled && differs && nodeName === null && sources.likeliestNodeOf(each) === undefined;
+  };
+  if (!hasOtherRole(entry)) return null;
+  const other = sources.hosts.find((each) => each.host.role !== entry.host.role && hasOtherRole(each));
+  return other === undefined ? null : { kind: 'exchanged', other };
 }
 
 /** Nothing contradicts the name, but it may be that of a machine outside the inventory. It must be confirmed. */

@@ -65,11 +65,20 @@ export interface NameConflict {
    * - `duplicate`: `other` reports the name too, and is its owner.
    * - `undecided`: `other` reports the name too, and nothing shows which of the two is its owner.
    * - `taken`: `other` does not report the name, but the cluster or the inventory has it for that host.
+   * - `exchanged`: this host and `other` each lead to a machine with the other's role, and nothing explains that.
    * - `renamed`: the cluster has the host under the name `expected`.
    * - `borrowed`: the host's k3s runs as the node of `other`, which is stopped.
    * - `unconfirmed`: no second source agrees, and the name may be another machine's.
    */
-  readonly kind: 'declared' | 'duplicate' | 'undecided' | 'taken' | 'renamed' | 'borrowed' | 'unconfirmed';
+  readonly kind:
+    | 'declared'
+    | 'duplicate'
+    | 'undecided'
+    | 'taken'
+    | 'exchanged'
+    | 'renamed'
+    | 'borrowed'
+    | 'unconfirmed';
   readonly reported: string;
   /** An inventory name. */
   readonly other: string | null;

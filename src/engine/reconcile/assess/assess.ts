@@ -115,7 +115,16 @@ export async function assess(
   return {
     input,
     observed: { ...observed, leader },
-    intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal, supersession, review },
+    intent: {
+      ...intent,
+      ...ancestry,
+      baseCommit: input.baseCommit,
+      runsOn,
+      runnerUnknown,
+      withdrawal,
+      supersession,
+      review,
+    },
   };
 }
 

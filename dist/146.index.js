@@ -401,7 +401,7 @@ function configIn(directory) {
 /* harmony export */   hY: () => (/* binding */ locateOrigin),
 /* harmony export */   so: () => (/* binding */ GitHubRepository)
 /* harmony export */ });
-/* harmony import */ var _adapters_hosts_ssh_failures_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46050);
+/* harmony import */ var _adapters_hosts_remote_output_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79730);
 /* harmony import */ var _adapters_hosts_ssh_process_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19460);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32789);
 
@@ -451,6 +451,17 @@ class GitHubRepository {
         const scope = environment === null ? [] : [`--env=${environment}`];
         await gh(this.server, ['secret', 'set', name, '--repo', `${this.server}/${this.name}`, ...scope], value);
     }
+    async requiresPullRequests(branch) {
+        const path = `branches/${encodeURIComponent(branch)}`;
+        const details = await this.find(path);
+        if (!details?.protected)
+            return false;
+        const rules = await this.find(`rules/${path}?per_page=100`, [403, 404]);
+        if (rules?.some(({ type }) => type === 'pull_request'))
+            return true;
+        const classic = await this.find(`${path}/protection`, [403, 404]);
+        return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
+    }
     async lacksAction(action) {
         if (this.server !== 'github.com')
             return false;
@@ -497,7 +508,7 @@ async function gh(server, args, input, signal = new AbortController().signal) {
     if (code === NOT_LOGGED_IN || stderr.includes('HTTP 401'))
         throw new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo(`gh is not logged in. Run ${logIn}.`);
     const fix = stderr.includes('HTTP 403') ? "Check the permissions of gh's token, and run" : 'Run';
-    const cause = timedOut ? 'GitHub did not answer' : (0,_adapters_hosts_ssh_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .oneLine */ .TN)(stderr).replace(/^gh: |\.$/g, '');
+    const cause = timedOut ? 'GitHub did not answer' : (0,_adapters_hosts_remote_output_js__WEBPACK_IMPORTED_MODULE_0__/* .oneLine */ .TN)(stderr).replace(/^gh: |\.$/g, '');
     throw new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo(`"gh ${args.slice(0, 2).join(' ')}" failed: ${cause}. ${fix} this again.`);
 }
 

@@ -1444,7 +1444,6 @@ class InputError extends Error {
 /* harmony export */   CT: () => (/* binding */ Vaulted),
 /* harmony export */   Ej: () => (/* binding */ textsIn),
 /* harmony export */   WU: () => (/* binding */ show),
-/* harmony export */   _I: () => (/* binding */ MAX_SHOWN_LENGTH),
 /* harmony export */   __: () => (/* binding */ Budget),
 /* harmony export */   sp: () => (/* binding */ InventoryParseError),
 /* harmony export */   wj: () => (/* binding */ isValueMap)

@@ -2226,8 +2226,6 @@ function uint32(value) {
     return bytes;
 }
 
-// EXTERNAL MODULE: ./lib/adapters/hosts/ssh/failures.js
-var failures = __webpack_require__(46050);
 ;// CONCATENATED MODULE: ./lib/workstation/init/pull-request/open-pull-request.js
 
 
@@ -2336,7 +2334,7 @@ function git({ root }, ...args) {
     const [, fix = otherwise] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
     const lines = (stderr || stdout)
         .split('\n')
-        .map(failures/* oneLine */.TN)
+        .map(output/* oneLine */.TN)
         .filter((line) => line !== '' && !line.startsWith('hint:'));
     throw new errors/* UserError */.yo(`"git ${args[0]}" failed: ${lines.join('\n')}\n${fix}, and run this again.`);
 }
@@ -2460,17 +2458,6 @@ function isShared({ files, checkout }, { path }, name) {
 
 
 
-async function requiresPullRequests(github, branch) {
-    const path = `branches/${encodeURIComponent(branch)}`;
-    const details = await github.find(path);
-    if (!details?.protected)
-        return false;
-    const rules = await github.find(`rules/${path}?per_page=100`, [403, 404]);
-    if (rules?.some(({ type }) => type === 'pull_request'))
-        return true;
-    const classic = await github.find(`${path}/protection`, [403, 404]);
-    return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
-}
 async function needsEnvironment({ names, spec }, store) {
     const { github } = store;
     const { branch } = spec;
@@ -3084,7 +3071,6 @@ function logsInWithVault({ fleet, inventory }) {
 
 
 
-
 async function draftWorkflow(session, github, project, names, given) {
     const { io, checkout, options, questions } = session;
     const unwritable = [names.path, names.nightlyPath].find((path) => !checkout.isEditable(path));
@@ -3095,7 +3081,7 @@ async function draftWorkflow(session, github, project, names, given) {
     const chosen = withEarlierChoices(given, earlier);
     const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
     const choices = await completeChoices(chosen, project, access, session, github, names.path);
-    const isProtected = github !== null && (await requiresPullRequests(github, choices.branch));
+    const isProtected = github !== null && (await github.requiresPullRequests(choices.branch));
     const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
     const spec = { ...choices, environment, pins: pinsIn(before ?? '') };
     const rendered = renderWorkflow(spec, names);

@@ -1906,8 +1906,8 @@ const AGENT_PODS = 'agent/fleet-role-agent-pods';
 /* harmony export */ });
 /* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50264);
 /* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19692);
-/* harmony import */ var _remote_output_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79730);
-/* harmony import */ var _remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53306);
+/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29306);
+/* harmony import */ var _remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53306);
 
 
 
@@ -1927,7 +1927,7 @@ const PROGRAM_LINE = /^(?:level=|[A-Z]{4}\[|[IWEF]\d{4} |[{\s]|Trace\[|Start|Sto
 const TAILSCALED_LINE = /^\d{4}\/\d\d\/\d\d /;
 function relevantLines(log, options = {}) {
     const { isK3sLog = false, maxLines = MAX_LINES } = options;
-    const lines = withoutRepetitions((0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__/* .redactSecrets */ .fp)(log, { isK3sLog })
+    const lines = withoutRepetitions((0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_1__/* .redactSecrets */ .fp)(log, { isK3sLog })
         .split('\n')
         .map((line) => line.replace(/^time="[^"]*" /, '').trimEnd())
         .filter((line) => line !== ''));
@@ -1936,7 +1936,7 @@ function relevantLines(log, options = {}) {
     const mayBeRefusal = isK3sLog && ranked.length > 0 && !ranked.includes(last) && !PROGRAM_LINE.test(last);
     const chosen = (mayBeRefusal ? ranked.toSpliced(1, 0, last) : ranked).slice(0, maxLines);
     const relevant = chosen.length > 0 ? lines.filter((line) => chosen.includes(line)) : lines.slice(-maxLines);
-    return relevant.map(_remote_output_js__WEBPACK_IMPORTED_MODULE_1__/* .shortenLine */ .a0);
+    return relevant.map(_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_2__/* .shortenLine */ .a);
 }
 function findLikeliestLine(lines) {
     return takeTurns(lines)[0] ?? lines.at(-1);
@@ -1967,7 +1967,7 @@ async function rememberContainerSecrets(connection, host, container) {
     if (result.kind !== 'done')
         return;
     for (const [, name = '', value = ''] of result.stdout.matchAll(/^(\w+)=(.*)$/gm))
-        (0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__/* .rememberSecret */ .Gz)(name, value);
+        (0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_1__/* .rememberSecret */ .Gz)(name, value);
 }
 
 
@@ -1979,12 +1979,15 @@ async function rememberContainerSecrets(connection, host, container) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   CK: () => (/* binding */ fieldIn),
 /* harmony export */   TM: () => (/* binding */ firstLine),
-/* harmony export */   a0: () => (/* binding */ shortenLine),
+/* harmony export */   TN: () => (/* binding */ oneLine),
 /* harmony export */   aC: () => (/* binding */ valuesIn)
 /* harmony export */ });
+/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(29306);
 /* harmony import */ var _redact_secrets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53306);
 
+
 const NON_PRINTING = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
+const SPACING = /[\p{C}\p{Z}]+/gu;
 function firstLine(text) {
     const line = (0,_redact_secrets_js__WEBPACK_IMPORTED_MODULE_0__/* .redactSecrets */ .fp)(text)
         .split(/\r\n|\r|\n/)
@@ -1992,12 +1995,12 @@ function firstLine(text) {
         .find((each) => each !== '');
     if (line === undefined)
         return '';
-    return shortenLine(line)
+    return (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_1__/* .shortenLine */ .a)(line)
         .replace(/^ssh: /, '')
         .replace(/[.\s]+$/, '');
 }
-function shortenLine(line) {
-    return line.length > 400 ? `${line.slice(0, 200)}…${line.slice(-200)}` : line;
+function oneLine(text) {
+    return (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_1__/* .shortenLine */ .a)((0,_redact_secrets_js__WEBPACK_IMPORTED_MODULE_0__/* .redactSecrets */ .fp)(text).replace(SPACING, ' ').trim());
 }
 function valuesIn(records, key) {
     return records.filter((each) => each.startsWith(`${key} `)).map((each) => each.slice(key.length + 1));
@@ -2018,21 +2021,25 @@ function fieldIn(output, key) {
 /* harmony export */   eF: () => (/* binding */ maskTrailingText),
 /* harmony export */   fp: () => (/* binding */ redactSecrets)
 /* harmony export */ });
-/* harmony import */ var _core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66520);
-/* harmony import */ var _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37818);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+/* harmony import */ var _core_text_patterns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66520);
+/* harmony import */ var _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37818);
+
 
 
 const MASK = '***';
+const ESC = '\x1b';
 const knownSecrets = new Set();
+const ESCAPE_SEQUENCE = new RegExp(`${ESC}[^${ESC}]{0,200}(?:${ESC}\\\\)?`, 'g');
 const SURROUNDING_QUOTES = /^["']|["']$/g;
 const K3S_TOKEN_PREFIX = /^K10\w*::\w+:/;
 const VPN_AUTH_SETTING = /^.*joinKey=([^,]*).*/;
 function rememberSecret(name, value) {
-    if (!(0,_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isSecretName */ .eh)(name))
+    if (!(0,_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_1__/* .isSecretName */ .eh)(name))
         return;
     const whole = value.trim().replace(SURROUNDING_QUOTES, '');
     for (const secret of [whole, extractConfidentialPart(whole)]) {
-        if (secret.length >= _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_SECRET_LENGTH */ .vb)
+        if (secret.length >= _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_1__/* .MIN_SECRET_LENGTH */ .vb)
             knownSecrets.add(secret);
     }
 }
@@ -2047,18 +2054,18 @@ function extractConfidentialPart(value) {
         return value.replace(K3S_TOKEN_PREFIX, '');
     return value.replace(VPN_AUTH_SETTING, '$1');
 }
-function redactSecrets(text, { isK3sLog = false } = {}) {
+function redactSecrets(output, { isK3sLog = false } = {}) {
+    const text = output.replace(ESCAPE_SEQUENCE, node_util__WEBPACK_IMPORTED_MODULE_0__.stripVTControlCharacters);
     const isEnvFileError = !isK3sLog && ENV_SYNTAX_ERROR.test(text);
     const withoutQuotedSource = isEnvFileError ? describeEnvSyntaxError(text) : maskQuotedSource(text);
-    return maskKnownSecrets(withoutQuotedSource)
-        .replace(ANY_TOKEN, MASK)
-        .replace(URL_CREDENTIALS, MASK)
-        .replace(LABELLED_SECRET, `$1${MASK}`);
+    const withoutTokens = maskKnownSecrets(withoutQuotedSource).replace(ANY_TOKEN, MASK);
+    return maskUrlCredentials(withoutTokens).replace(LABELLED_SECRET, `$1${MASK}`);
 }
 function maskTrailingText(value) {
     const fromFirstSeparator = /([\s=]).*/s;
-    const credentials = /(?<=:\/\/)[^/]+(?=@)/;
-    return value.replace(fromFirstSeparator, `$1${MASK}`).replace(credentials, MASK);
+    const masked = value.replace(fromFirstSeparator, `$1${MASK}`);
+    const mayCutPassword = fromFirstSeparator.exec(value)?.[0].includes('@');
+    return mayCutPassword ? masked.replace(/(?<=:\/\/).*/s, MASK) : maskUrlCredentials(masked);
 }
 function maskKnownSecrets(text) {
     const longestFirst = [...knownSecrets].toSorted((a, b) => b.length - a.length);
@@ -2068,7 +2075,7 @@ function firstOccurrence(phrase, character = '.') {
     const repeatedPhrase = `${phrase}${character}*?${phrase}`;
     return `${phrase}(?<!${repeatedPhrase})`;
 }
-const ENV_SYNTAX_ERROR = new RegExp((0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/unterminated quoted value/, `${firstOccurrence('unexpected character ')}.* in variable name`, 'key cannot contain', 'invalid template', `${firstOccurrence('(?:read|load) ')}.*: required variable`), 'i');
+const ENV_SYNTAX_ERROR = new RegExp((0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_2__/* .anyOf */ .E)(/unterminated quoted value/, `${firstOccurrence('unexpected character ')}.* in variable name`, 'key cannot contain', 'invalid template', `${firstOccurrence('(?:read|load) ')}.*: required variable`), 'i');
 const UNREADABLE_FILE = new RegExp(`${firstOccurrence('failed to (?:read|load) ', '[^:\\n]')}([^:\\n]+):`, 'i');
 function describeEnvSyntaxError(text) {
     const file = UNREADABLE_FILE.exec(text)?.[1] ?? '.env';
@@ -2079,7 +2086,7 @@ function describeEnvSyntaxError(text) {
 const ENV_ERROR_WITH_SOURCE = new RegExp(`(${ENV_SYNTAX_ERROR.source})[: ].*`, 'gi');
 const INTERPOLATION_ERROR = /(invalid interpolation format for [\w.[\]-]*[\w\]]).*/s;
 const UNSET_VARIABLE_WARNING = new RegExp(`^.*${firstOccurrence('level=warning msg="The ')}.* variable is not set.*\\n?`, 'gm');
-const YAML_ERROR = (0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/yaml: (?:unknown anchor|cannot decode|invalid map key)/, /cannot unmarshal !!\w+/, /mapping key/, /non-string key/, /additional propert(?:y|ies)/, /invalid (?:spec|containerPort|hostPort):/);
+const YAML_ERROR = (0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_2__/* .anyOf */ .E)(/yaml: (?:unknown anchor|cannot decode|invalid map key)/, /cannot unmarshal !!\w+/, /mapping key/, /non-string key/, /additional propert(?:y|ies)/, /invalid (?:spec|containerPort|hostPort):/);
 const YAML_ERROR_WITH_SOURCE = new RegExp(`(${YAML_ERROR}) .*`, 'gi');
 function maskQuotedSource(text) {
     return text
@@ -2091,15 +2098,23 @@ function maskQuotedSource(text) {
 const K3S_TOKEN = `${firstOccurrence('K10', '\\w')}\\w+::\\S+`;
 const MESH_KEY = /\b[th]skey-[\w-]+/.source;
 const BOOTSTRAP_TOKEN = /\b[a-z0-9]{6}\.[a-z0-9]{16}\b/.source;
-const ANY_TOKEN = new RegExp((0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(K3S_TOKEN, MESH_KEY, BOOTSTRAP_TOKEN), 'g');
+const ANY_TOKEN = new RegExp((0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_2__/* .anyOf */ .E)(K3S_TOKEN, MESH_KEY, BOOTSTRAP_TOKEN), 'g');
 const URL_CREDENTIALS = /(?<=:\/\/)[^\s/]+(?=@)/g;
+const URL_WITH_COLON = /(?<=:\/\/)[^\s/:[]*:(?:\d+[/"][^\s"]*|\S*)/g;
+const INVALID_PORT = /(?<=invalid port \\?":)\S+?(?=\\?" after host|\s|$)/g;
+function maskUrlCredentials(text) {
+    return text
+        .replace(URL_WITH_COLON, (url) => url.replace(/^.*@(?!sha\d+:)/, `${MASK}@`))
+        .replace(URL_CREDENTIALS, MASK)
+        .replace(INVALID_PORT, MASK);
+}
 const SECRET_WORD = '(?:token|password|secret|key)';
 const ASSIGNMENT = /\\?"?(?:=|: ?)/.source;
 const WAS_AN_OPTION = /(?<=--[\w-]* )/.source;
-const SECRET_LABEL = (0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(`${SECRET_WORD}${ASSIGNMENT}`, `${SECRET_WORD} ${WAS_AN_OPTION}`, /\b(?:Bearer|Basic) (?!(?:token|auth)\b)/);
+const SECRET_LABEL = (0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_2__/* .anyOf */ .E)(`${SECRET_WORD}${ASSIGNMENT}`, `${SECRET_WORD} ${WAS_AN_OPTION}`, /\b(?:Bearer|Basic) (?!(?:token|auth)\b)/);
 const FILE_ERROR = /no such file|permission denied|no space left|read-only file system|is a directory/.source;
 const WRAPPED_ERROR = /(?<=\b(?:failed|unable) to(?: [a-z]{1,20}){2,5}: )(?:(?:[a-z]+|x509):? |https?:\/\/)/.source;
-const SECRET_VALUE = (0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\\?"[^"\n]*"/, /'[^'\n]*'/, /\\?["'].*/, /\S+/);
+const SECRET_VALUE = (0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_2__/* .anyOf */ .E)(/\\?"[^"\n]*"/, /'[^'\n]*'/, /\\?["'].*/, /\S+/);
 const LABELLED_SECRET = new RegExp(`(${SECRET_LABEL})(?!${FILE_ERROR}|${WRAPPED_ERROR})(?:${SECRET_VALUE})`, 'gi');
 
 
@@ -2361,6 +2376,8 @@ var remove_directory = __webpack_require__(60469);
 var running_time = __webpack_require__(92432);
 // EXTERNAL MODULE: ./lib/core/messages/errors.js
 var errors = __webpack_require__(32789);
+// EXTERNAL MODULE: ./lib/adapters/hosts/remote/output.js
+var remote_output = __webpack_require__(79730);
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/redact-secrets.js
 var redact_secrets = __webpack_require__(53306);
 // EXTERNAL MODULE: ./lib/adapters/hosts/ssh/client.js + 1 modules
@@ -2495,6 +2512,7 @@ function rejectedPassword(output, isFromInventory) {
 
 
 
+
 function createConnector(options) {
     const directory = (0,external_node_path_.join)((0,external_node_path_.resolve)(options.temp), `fleet-role-${(0,external_node_crypto_.randomUUID)()}`);
     const logins = [];
@@ -2585,7 +2603,7 @@ function createShellSelector(start, connection, options) {
         if (code === 0)
             return password;
         if (!isConnectionFailure(code))
-            return (0,failures/* answered */.oQ)(rejectedPassword((0,failures/* oneLine */.TN)(stderr), isFromInventory));
+            return (0,failures/* answered */.oQ)(rejectedPassword((0,remote_output/* oneLine */.TN)(stderr), isFromInventory));
         verified = null;
         return LOST;
     };
@@ -2650,7 +2668,7 @@ function parseFramedResult({ code, ...output }, mark, seconds) {
         return stdout === undefined ? (0,failures/* loginFailure */.ie)(errorsBefore) : LOST;
     if (stdout !== undefined)
         return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: (0,redact_secrets/* redactSecrets */.fp)(stderr) };
-    const detail = (0,failures/* oneLine */.TN)(errorsBefore) || (0,failures/* oneLine */.TN)(before) || `exit status ${code}`;
+    const detail = (0,remote_output/* oneLine */.TN)(errorsBefore) || (0,remote_output/* oneLine */.TN)(before) || `exit status ${code}`;
     return /sudo/i.test(detail) ? { kind: 'sudo-failed', output: detail } : shellFailure(detail);
 }
 function shellFailure(output) {
@@ -2666,7 +2684,6 @@ function shellFailure(output) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   HB: () => (/* binding */ unreachable),
 /* harmony export */   M9: () => (/* binding */ hostKeyFailure),
-/* harmony export */   TN: () => (/* binding */ oneLine),
 /* harmony export */   VR: () => (/* binding */ hasOfferedTooManyKeys),
 /* harmony export */   c4: () => (/* binding */ isNotFound),
 /* harmony export */   ie: () => (/* binding */ loginFailure),
@@ -2676,7 +2693,7 @@ function shellFailure(output) {
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
-/* harmony import */ var _remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53306);
+/* harmony import */ var _remote_output_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79730);
 
 
 
@@ -2764,7 +2781,7 @@ function loginFailure(log, usesUserSshConfig = false) {
     const login = lastLoginIn(log);
     const tried = login.match(/^debug1: Offering public key/gm)?.length ?? 0;
     const keys = tried > 0 ? ` Keys tried: ${tried}.` : '';
-    const output = oneLine(login.replace(/^(?:debug1: |OpenSSH_).*$/gm, '')) || '(none)';
+    const output = (0,_remote_output_js__WEBPACK_IMPORTED_MODULE_3__/* .oneLine */ .TN)(login.replace(/^(?:debug1: |OpenSSH_).*$/gm, '')) || '(none)';
     let failure = unreachable(`${cause ?? OTHER_CAUSE}${keys} SSH output: ${output}`, fix);
     if (cause === undefined)
         failure = { ...failure, sshOutput: output };
@@ -2800,12 +2817,6 @@ function hostKeyFailure(log, line, usesUserSshConfig) {
         ...answered(unreachable(cause, fix)),
         login: { kind: 'host-key', cause, evidence, fix, knownHostsLine: line },
     };
-}
-function oneLine(text) {
-    const line = (0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_3__/* .redactSecrets */ .fp)(text)
-        .replace(/[\p{C}\p{Z}]+/gu, ' ')
-        .trim();
-    return line.length > 600 ? `…${line.slice(-600)}` : line;
 }
 
 
@@ -2969,7 +2980,7 @@ async function despiteOutage(options, request) {
 /* harmony export */   vt: () => (/* binding */ create)
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var _adapters_hosts_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53306);
+/* harmony import */ var _adapters_hosts_remote_output_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79730);
 /* harmony import */ var _adapters_hosts_remote_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19708);
 /* harmony import */ var _core_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(11457);
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19209);
@@ -3048,26 +3059,19 @@ function parseApiUrl(server, result) {
 }
 function parseResults(stdout, mark, host) {
     const each = new RegExp(`([^]*?)\\n${mark} (\\d+) ([^\\n]*)\\n`, 'g');
-    return [...stdout.matchAll(each)].map(([, text = '', status, stderr = '']) => status === '0'
-        ? { kind: 'ok', text }
-        : callFailure('refused', `${host}: ${stderr.trim() || `exit status ${status}`}`));
+    return [...stdout.matchAll(each)].map(([, text = '', status, stderr = '']) => status === '0' ? { kind: 'ok', text } : refusal(host, stderr.trim() || `exit status ${status}`));
 }
 function scriptFailure(host, result) {
     if (result.kind === 'unreachable')
-        return callFailure('unreachable', result.message);
+        return { kind: 'unreachable', why: result.message };
     if (result.kind === 'timed-out') {
-        return callFailure('timed-out', `${host}: kubectl timed out after ${result.seconds} seconds`);
+        return { kind: 'timed-out', why: `${host}: kubectl timed out after ${result.seconds} seconds` };
     }
     const error = result.kind === 'exited' ? result.stderr.trim() : '';
-    return callFailure('refused', `${host}: ${error || 'kubectl did not run'}`);
+    return refusal(host, error || 'kubectl did not run');
 }
-function callFailure(kind, why) {
-    return {
-        kind,
-        why: (0,_adapters_hosts_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_1__/* .redactSecrets */ .fp)(why)
-            .replace(/\p{Cc}+/gu, ' ')
-            .slice(0, 400),
-    };
+function refusal(host, error) {
+    return { kind: 'refused', why: `${host}: ${(0,_adapters_hosts_remote_output_js__WEBPACK_IMPORTED_MODULE_1__/* .oneLine */ .TN)(error)}` };
 }
 function create(object) {
     return { args: ['create', '--filename=-', '--validate=false'], input: JSON.stringify(object) };
@@ -6505,10 +6509,10 @@ function findSecondNode({ members }, rightName) {
 /* harmony export */ });
 /* harmony import */ var _core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81464);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95485);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38668);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1691);
+/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29306);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95485);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38668);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1691);
 
 
 
@@ -6524,17 +6528,17 @@ const wrongMachine = (facts, host) => {
     if (duplicate !== undefined && conflict?.kind !== 'declared') {
         const cause = `${host.name} and ${duplicate.name} are the same machine.`;
         const fix = 'Correct the wrong ansible_host, or remove the duplicate host.';
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(cause, fix), others: [duplicate.name] };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, fix), others: [duplicate.name] };
     }
     if (conflict === undefined)
         return null;
-    const shortened = { ...conflict, reported: conflict.reported.slice(0, _core_state_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_2__/* .MAX_NAME_LENGTH */ .EM) };
+    const shortened = { ...conflict, reported: (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_5__/* .shortenLine */ .a)(conflict.reported) };
     return { ...explainConflict(facts, host, shortened), others: conflict.other === null ? [] : [conflict.other] };
 };
 function explainConflict(facts, host, conflict) {
     const { name } = host;
     const { kind, reported, other, expected } = conflict;
-    const rename = (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRename */ .iP)(host, expected);
+    const rename = (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .describeRename */ .iP)(host, expected);
     switch (kind) {
         case 'declared':
             return explainUndeclaredName(facts, host, conflict);
@@ -6543,22 +6547,26 @@ function explainConflict(facts, host, conflict) {
         case 'duplicate': {
             const cause = `${name} reports the node name ${reported}, which belongs to ${other}.`;
             if (isDistinctFromOwner(facts, host, conflict))
-                return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRename */ .zw)(facts, host, cause, expected);
+                return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRename */ .zw)(facts, host, cause, expected);
             const fix = `If both addresses lead to one machine, correct ansible_host. Otherwise, ${rename}.`;
-            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRenameInWords */ .Bs)(host, cause, fix);
+            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRenameInWords */ .Bs)(host, cause, fix);
         }
         case 'undecided':
-            return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`${name} and ${other} both report the node name ${reported}.`, 'Check their ansible_host, and give the machine with the wrong name a name of its own.');
+            return (0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(`${name} and ${other} both report the node name ${reported}.`, 'Check their ansible_host, and give the machine with the wrong name a name of its own.');
         case 'taken':
-            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRenameInWords */ .Bs)(host, `The machine at the address of ${name} reports the node name ${reported}, which seems to belong to ${other}.`, `${IF_EXCHANGED} If the machine is ${name}, ${rename}. ${describeDeclaring(host, reported)}`);
+            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRenameInWords */ .Bs)(host, `The machine at the address of ${name} reports the node name ${reported}, which seems to belong to ${other}.`, `${IF_EXCHANGED} If the machine is ${name}, ${rename}. ${describeDeclaring(host, reported)}`);
+        case 'exchanged': {
+            const [server, agent] = host.host.role === 'server' ? [name, other] : [other, name];
+            return (0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(`The addresses of ${server} and ${agent} seem to be exchanged: that of the server ${server} leads to an agent, and that of the agent ${agent} to a server.`, 'Correct ansible_host for both, or your SSH configuration, then run this again.');
+        }
         case 'borrowed': {
             const cause = `${name} reports the node name ${reported}, but its k3s still runs under the node name of ${other}.`;
-            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRename */ .zw)(facts, host, cause, null);
+            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRename */ .zw)(facts, host, cause, null);
         }
         case 'unconfirmed': {
             const ofMember = isMemberName(facts, reported) ? "which is an etcd member's, " : '';
             const cause = `${name} reports the node name ${reported}, ${ofMember}but nothing else confirms that.`;
-            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRenameInWords */ .Bs)(host, cause, `${describeDeclaring(host, reported)} Otherwise, ${rename}.`);
+            return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRenameInWords */ .Bs)(host, cause, `${describeDeclaring(host, reported)} Otherwise, ${rename}.`);
         }
     }
 }
@@ -6568,13 +6576,13 @@ function explainUndeclaredName(facts, host, conflict) {
     const cause = `The inventory declares ${host.name} as node ${expected}, ` +
         `but the machine at its address reports the node name ${reported}${owner}.`;
     if (isExpectedServer(facts, host, conflict) || isDistinctFromOwner(facts, host, conflict))
-        return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRename */ .zw)(facts, host, cause, expected);
-    const rename = (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRename */ .iP)(host, expected);
+        return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRename */ .zw)(facts, host, cause, expected);
+    const rename = (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .describeRename */ .iP)(host, expected);
     const reportEachOthersNames = facts.nodeMapping.conflicts.get(other ?? '')?.other === host.name;
     const fix = reportEachOthersNames
         ? `${IF_EXCHANGED} If the machine is ${host.name}, ${rename}.`
         : `Correct its ansible_host or ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .NODE_NAME */ .BM}. If both are right, ${rename}.`;
-    return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRenameInWords */ .Bs)(host, cause, fix);
+    return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRenameInWords */ .Bs)(host, cause, fix);
 }
 function explainChangedName(facts, host, conflict) {
     const { reported, expected } = conflict;
@@ -6584,14 +6592,14 @@ function explainChangedName(facts, host, conflict) {
     const mayBeOtherNode = nodes?.has(reported) === true && !isExpectedServer(facts, host, conflict);
     if (!runsElsewhere && !mayBeOtherNode)
         return withCommands;
-    const check = `Check its ansible_host. If that is right, ${(0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRename */ .iP)(host, expected)}.`;
+    const check = `Check its ansible_host. If that is right, ${(0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .describeRename */ .iP)(host, expected)}.`;
     const mustKeepName = host.hasServerData && isMemberName(facts, expected) && !isMemberName(facts, reported);
     const fix = mustKeepName ? check : `${check} ${describeDeclaring(host, reported)}`;
-    return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRenameInWords */ .Bs)(host, withCommands.cause, fix);
+    return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRenameInWords */ .Bs)(host, withCommands.cause, fix);
 }
 function explainRenamedHost(facts, host, reported, expected) {
     const cause = `${host.name} reports the node name ${reported}, but the cluster has it as ${expected}.`;
-    return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRename */ .zw)(facts, host, cause, expected);
+    return (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseRename */ .zw)(facts, host, cause, expected);
 }
 function describeDeclaring({ name }, reported) {
     return `If ${name} really is node ${reported}, set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .NODE_NAME */ .BM}: ${reported} for it.`;
@@ -6602,7 +6610,7 @@ function isMemberName({ members }, name) {
 function isExpectedServer(facts, host, { reported, expected }) {
     if (facts.members.findMemberUnderOtherName(reported)?.nodeName === expected)
         return true;
-    return host.isOnSqlite && (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .findSecondNode */ .so)(facts, expected) === reported;
+    return host.isOnSqlite && (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .findSecondNode */ .so)(facts, expected) === reported;
 }
 function isDistinctFromOwner(facts, host, { other, reported }) {
     const owner = facts.host(other ?? '');
@@ -6626,19 +6634,19 @@ function describeRenamedServer(facts) {
     const { name, nodeName, sources } = host.host;
     const isNameDeclared = sources.has(_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .NODE_NAME */ .BM);
     if (!isNameDeclared)
-        return explainRenamedHost(facts, host, (nodeName ?? '').slice(0, _core_state_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_2__/* .MAX_NAME_LENGTH */ .EM), memberName);
+        return explainRenamedHost(facts, host, (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_5__/* .shortenLine */ .a)(nodeName ?? ''), memberName);
     const cause = `The inventory declares ${name} as node ${nodeName}, ` +
         `but its etcd member has the name ${memberName}, and cannot be renamed.`;
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(cause, `Set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .NODE_NAME */ .BM}: ${memberName} for it, then run this again.`);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, `Set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .NODE_NAME */ .BM}: ${memberName} for it, then run this again.`);
 }
 const formerName = (facts, host) => {
     if (!host.isApiReady || host.node?.ready !== false)
         return null;
-    const node = (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .findSecondNode */ .so)(facts, host.host.nodeName);
+    const node = (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .findSecondNode */ .so)(facts, host.host.nodeName);
     if (node === undefined)
         return null;
     const cause = `k3s on ${host.name} still runs as node ${node}.`;
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(cause, 'To restore its own node name, run:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .restartService */ .PE)(host, 'server'), _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, 'To restore its own node name, run:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .restartService */ .PE)(host, 'server'), _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
 };
 
 
@@ -34024,9 +34032,11 @@ function wasGivenUp({ members, state }, host) {
 /* harmony export */   $: () => (/* binding */ withoutUnusableHosts),
 /* harmony export */   b: () => (/* binding */ withUnreachable)
 /* harmony export */ });
+/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29306);
 /* harmony import */ var _node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81464);
 /* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
 /* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
+
 
 
 
@@ -34099,7 +34109,7 @@ function findSubstituteObservation(candidate) {
     if (!isFormerHost && !isFailedServer(candidate))
         return null;
     if (!isFormerHost && isOtherMachine(candidate)) {
-        const reported = machine.nodeName?.slice(0, _node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NAME_LENGTH */ .EM);
+        const reported = (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_3__/* .shortenLine */ .a)(machine.nodeName ?? '');
         const message = `The machine at the address of ${name} reports the node name ${reported}.`;
         return { kind: 'unreachable', answersSsh: true, message };
     }
@@ -34312,7 +34322,6 @@ function listNodesNamedLike(entry, { nodesByShortName }) {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  EM: () => (/* binding */ MAX_NAME_LENGTH),
   xt: () => (/* binding */ assumeMapping),
   kk: () => (/* binding */ assumedNodeName),
   HL: () => (/* binding */ listUncheckedNames),
@@ -34547,7 +34556,7 @@ function selectRules(sources, { entry, reported }) {
         return [checkDuplicate, checkSwapInOutage];
     if (!sources.isRegistered(reported))
         return [checkDuplicate, checkChangedHostname, checkBorrowedNode];
-    return [checkDuplicate, checkOtherOwner, checkRecoveryRecord, checkMemberName, checkConfirmation];
+    return [checkDuplicate, checkOtherOwner, checkRecoveryRecord, checkMemberName, checkExchange, checkConfirmation];
 }
 function findNameConflict(sources, entry) {
     const reported = sources.observationOf(entry)?.nodeName ?? null;
@@ -34658,6 +34667,21 @@ function checkMemberName(sources, { entry, reported }) {
     if (sources.isUsedByAnyHost(oldName))
         return null;
     return { kind: 'renamed', expected: oldName };
+}
+function checkExchange(sources, { entry }) {
+    const { record } = sources.cluster;
+    if (!record || record.commit !== sources.state.intent.baseCommit || record.pending?.commits.length)
+        return null;
+    const hasOtherRole = (each) => {
+        const { name, role, nodeName } = each.host;
+        const isSettled = each.before?.role === role && !each.before.eligible && !record.pending?.deferred.includes(name);
+        const differs = sources.observationOf(each)?.roleFile === (role === 'server' ? 'agent' : 'server');
+        return isSettled && differs && nodeName === null && sources.likeliestNodeOf(each) === undefined;
+    };
+    if (!hasOtherRole(entry))
+        return null;
+    const other = sources.hosts.find((each) => each.host.role !== entry.host.role && hasOtherRole(each));
+    return other === undefined ? null : { kind: 'exchanged', other };
 }
 function checkConfirmation(sources, { entry, reported }) {
     if (isNameConfirmed(sources, entry, reported))
@@ -34822,7 +34846,6 @@ class NameSources {
 
 
 
-const MAX_NAME_LENGTH = 253;
 function listUncheckedNames({ desired, observed }) {
     return new Map(desired.hosts.map(({ host }) => {
         const observation = observed.hosts.get(host.name);
@@ -37051,6 +37074,40 @@ function splitSentences(text) {
 }
 function firstSentence(text) {
     return sentence(splitSentences(text)[0] ?? text);
+}
+
+
+/***/ }),
+
+/***/ 29306:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   D: () => (/* binding */ widenCuts),
+/* harmony export */   a: () => (/* binding */ shortenLine)
+/* harmony export */ });
+const CUT = '…';
+const MAX_LENGTH = 400;
+const MIN_FRAGMENT_LENGTH = 4;
+function shortenLine(line) {
+    return line.length > MAX_LENGTH ? line.slice(0, MAX_LENGTH / 2) + CUT + line.slice(-MAX_LENGTH / 2) : line;
+}
+function widenCuts(text, values) {
+    const pieces = text.split(CUT);
+    const isStart = (fragment) => values.some((value) => value.startsWith(fragment.toLowerCase()));
+    const isEnd = (fragment) => values.some((value) => value.endsWith(fragment.toLowerCase()));
+    const kept = pieces.map((piece, index) => {
+        const from = index === 0 ? 0 : findLongest(piece, (length) => isEnd(piece.slice(0, length)));
+        const tail = index === pieces.length - 1 ? 0 : findLongest(piece, (length) => isStart(piece.slice(-length)));
+        return piece.slice(from, piece.length - tail);
+    });
+    return kept.join(CUT);
+}
+function findLongest(piece, isFragment) {
+    for (let length = Math.min(piece.length, MAX_LENGTH); length >= MIN_FRAGMENT_LENGTH; length--)
+        if (isFragment(length))
+            return length;
+    return 0;
 }
 
 
@@ -48377,9 +48434,7 @@ function planPurge(name, facts, status, evidence) {
     const [server] = facts.members.apiServers;
     const lacksSnapshot = status.datastore === 'etcd' && status.snapshot.state !== 'found';
     const deletesNewestSnapshot = status.snapshot.state === 'found' && status.snapshot.host === name;
-    const steps = [
-        { action: 'purge-keys', host: name, paths, why: "A job on an agent must not find the cluster's keys." },
-    ];
+    const steps = [{ action: 'purge-keys', host: name, paths, why: 'The host is no longer a server.' }];
     if (server !== undefined && (lacksSnapshot || deletesNewestSnapshot))
         steps.unshift({ action: 'snapshot', host: server.name, why: `The data on ${name} may be the latest backup.` });
     return {
@@ -51081,14 +51136,11 @@ var external_node_events_ = __webpack_require__(78474);
 var external_node_readline_ = __webpack_require__(80481);
 // EXTERNAL MODULE: external "node:timers/promises"
 var promises_ = __webpack_require__(58500);
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/redact-secrets.js
 var redact_secrets = __webpack_require__(53306);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
 ;// CONCATENATED MODULE: ./lib/engine/commands/maintenance/restart-operator-command.js
-
 
 
 
@@ -51116,7 +51168,7 @@ async function runOperatorCommand(command, directory, request, io) {
     });
     const output = child.stdout;
     const lines = (0,external_node_readline_.createInterface)({ input: output });
-    lines.on('line', (line) => io.logger.info(`      | ${(0,redact_secrets/* redactSecrets */.fp)((0,external_node_util_.stripVTControlCharacters)(line))}`));
+    lines.on('line', (line) => io.logger.info(`      | ${(0,redact_secrets/* redactSecrets */.fp)(line)}`));
     const logged = new Promise((resolve) => lines.on('close', resolve));
     const endProcessGroup = () => void child.stdio[3]?.destroy();
     const { signal: timeout, cancel } = (0,running_time/* runningTimeout */.X2)(timeoutSeconds);
@@ -52558,7 +52610,16 @@ async function assess(declared, options, knownHosts) {
     return {
         input,
         observed: { ...observed, leader },
-        intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal, supersession, review },
+        intent: {
+            ...intent,
+            ...ancestry,
+            baseCommit: input.baseCommit,
+            runsOn,
+            runnerUnknown,
+            withdrawal,
+            supersession,
+            review,
+        },
     };
 }
 function listServersWithRecord({ cluster, hosts }, { fleets }) {
@@ -55968,7 +56029,7 @@ function findProblemsOfHosts(facts, readings, apply, canApply) {
         return [];
     if ((0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts).length > 0)
         return [];
-    return facts.hosts.flatMap((host) => {
+    const problems = facts.hosts.flatMap((host) => {
         const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
         if (host.entry.leaving && !hasNameConflict)
             return findLeavingHostProblem(facts, host, apply) ?? [];
@@ -55977,6 +56038,7 @@ function findProblemsOfHosts(facts, readings, apply, canApply) {
             return [];
         return canApply ? withPlannedFix(problem, host, apply) : problem;
     });
+    return [...new Map(problems.map((each) => [`${each.hosts.toSorted()} ${each.advice.text}`, each])).values()];
 }
 function withEnablingFirst(problem) {
     const { advice } = problem;
@@ -56381,10 +56443,10 @@ function isOrdinary(text) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/variables.js
 var variables = __webpack_require__(71185);
-// EXTERNAL MODULE: ./lib/core/inventory/value.js
-var inventory_value = __webpack_require__(19809);
 // EXTERNAL MODULE: ./lib/core/text/quoting.js
 var quoting = __webpack_require__(19692);
+// EXTERNAL MODULE: ./lib/core/text/shorten.js
+var shorten = __webpack_require__(29306);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
 // EXTERNAL MODULE: ./lib/core/fleet/join-urls.js
@@ -56453,7 +56515,8 @@ function createReplacer(values, readings) {
     for (const value of values)
         for (const spelling of listSpellings(value.text))
             placeholders.set(spelling.toLowerCase(), placeholderOf(value));
-    for (const publicText of findPublicTexts(buildPattern(placeholders.keys()), values, readings)) {
+    const spellings = [...placeholders.keys()];
+    for (const publicText of findPublicTexts(buildPattern(spellings), values, readings)) {
         const placeholder = placeholders.get(publicText);
         placeholders.set(publicText, null);
         if (!placeholder || placeholder === UNUSED_PLACEHOLDER)
@@ -56462,7 +56525,7 @@ function createReplacer(values, readings) {
         placeholders.set(`--context ${publicText}`, `--context ${placeholder}`);
     }
     const pattern = buildPattern(placeholders.keys());
-    return (text) => text.replace(pattern, (found) => {
+    return (text) => (0,shorten/* widenCuts */.D)(text, spellings).replace(pattern, (found) => {
         const placeholder = placeholders.get(found.toLowerCase());
         if (placeholder === null)
             return found;
@@ -56470,25 +56533,24 @@ function createReplacer(values, readings) {
     });
 }
 function listSpellings(value) {
-    const written = value.slice(0, MAX_SPELLING_LENGTH);
-    const normalized = written.replace(/^(?:~|\.+|\[)|(?:\/+|\])$/g, '');
+    const normalized = value.replace(/^(?:~|\.+|\[)|(?:\/+|\])$/g, '');
     const inDoubleQuotes = (text) => JSON.stringify(text).slice(1, -1);
     const inSingleQuotes = (text) => text.replaceAll("'", "'\\''");
-    const whole = [written, normalized].flatMap((text) => [
+    const inLine = value.replace(/\s+/g, ' ').replace(/\.$/, '');
+    const spellings = [value, normalized, inLine].flatMap((text) => [
         text,
         inDoubleQuotes(text),
         inSingleQuotes(text),
         (0,quoting/* shellWord */.r7)(text),
     ]);
-    const shortened = inDoubleQuotes(written).slice(0, inventory_value/* MAX_SHOWN_LENGTH */._I - 1);
-    return [...whole, shortened].filter((text) => !isOrdinary(text));
+    return spellings.filter((text) => !isOrdinary(text));
 }
 function buildPattern(texts) {
     const longestFirst = [...texts].sort((a, b) => b.length - a.length);
     return new RegExp(longestFirst.map(toAlternative).join('|'), 'gi');
 }
 function toAlternative(text) {
-    const escaped = text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+    const escaped = text.slice(0, MAX_SPELLING_LENGTH).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
     if (text.length >= MAX_SPELLING_LENGTH)
         return `${escaped}.*`;
     const startOfWord = /^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : '';

@@ -2,8 +2,9 @@
 # Functions that read a container from its host. Each prefixes its output with `$1`, the container's role. `flags`
 # adds the word "definition", because its answer does not depend on the container's state.
 # Needs setting-filters.sh.
-# ROLE NAME CONTAINER:PATH: prints the first bytes of the archive from `docker cp`, or its error.
-copied() { printf '%s copy %s %s\n' "$1" "$2" "$(docker cp "$3" - 2>&1 | head -c 300 | tr '\000\n' '  ')"; }
+# ROLE NAME CONTAINER:PATH: prints the first bytes of the archive from `docker cp`, or its whole error.
+copied() { printf '%s copy %s %s\n' "$1" "$2" "$(archive_start "$3" 3>&1 | tr '\000\n' '  ')"; }
+archive_start() { printf '%s' "$({ docker cp "$1" - | head -c 300 >&3; } 2>&1)"; }
 args() { printf '%s\n' "$args"; }
 # ROLE CONTAINER:PATH: prints the node password, which is empty if there is none. Prints nothing after another error.
 password() {

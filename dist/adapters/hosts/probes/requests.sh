@@ -25,8 +25,8 @@ send() {
     limited wget -q -O - "http://$1:$2$3"
   fi
 }
-# Like `send`, on one line.
-request() { send "$@" | tr '\r\n' '  ' | cut -c 1-1000; }
+# Like `send`, on one line. A long response loses its status, and then also its last word, which may be half a secret.
+request() { send "$@" | tr '\r\n' '  ' | cut -c 1-1000 | sed '/status=[0-9]* *$/!s/[^ ]*$/…/'; }
 # Prints the counters of the "destination unreachable" messages that this machine has received.
 icmp_errors() {
   sed -n 's/^Icmp: [0-9]* [0-9]* [0-9]* \([0-9][0-9]*\).*/\1/p; /^Icmp6InDestUnreachs/p' /proc/net/snmp /proc/net/snmp6 2>/dev/null

@@ -456,7 +456,13 @@ class GitHubRepository {
         const details = await this.find(path);
         if (!details?.protected)
             return false;
-        const rules = await this.find(`rules/${path}?per_page=100`, [403, 404]);
+        const rules = await this.find(`rules/${path}?per_page=100`).catch((error) => {
+            if (error.message.includes('Upgrade to GitHub'))
+                return 'ignored';
+            throw error;
+        });
+        if (rules === 'ignored')
+            return false;
         if (rules?.some(({ type }) => type === 'pull_request'))
             return true;
         const classic = await this.find(`${path}/protection`, [403, 404]);

@@ -588,7 +588,7 @@ async function findIgnoredInventory(checkout, files, named) {
 
 
 const PUBLISHABLE = new RegExp((0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/, /_k3s_sha256["']?[:=] *["']?[\da-f]{64}/, /(?<=^# .*\. )Digest: [\da-f]{16}$/), 'gm');
-const SECRET_FORMAT = new RegExp((0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/));
+const SECRET_FORMAT = new RegExp((0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_1__/* .anyOf */ .E)(/\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@[]*:(?!\d+\/)[^\s@{$]+@/, /PRIVATE KEY-----/));
 const NAME = /(?<![\w-])(?:([\w-]+)["']?[ \t]*[:=]|(--[\w-]+) (?!-))[ \t]*/g;
 const FURTHER_NAME = /(?:passwords|tokens|_pat|psk)$/i;
 const DESCRIBING_NAME = /(?:_ttl|length|_name|timeout|lifetime|pull_?secret|existing_?secret|pub(?:lic)?_?key)$/i;

@@ -598,93 +598,6 @@ async function selectionBlocks(project, others, edits) {
 var inventory_editor_draft = __webpack_require__(38399);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
-;// CONCATENATED MODULE: ./lib/workstation/init/access/secret-store.js
-
-
-function reads(workflow, name) {
-    return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
-}
-function environmentOf(job) {
-    return typeof job?.environment === 'string' ? job.environment : job?.environment?.name;
-}
-function jobsOf(workflow) {
-    return Object.values((0,dist/* parseDocument */.Tp)(workflow).toJS()?.jobs ?? {});
-}
-const SECRETS = 'actions/secrets';
-const VARIABLES = 'actions/variables';
-const ORGANIZATION_SECRETS = 'actions/organization-secrets';
-class SecretStore {
-    environment;
-    github;
-    names;
-    #otherJobs;
-    #lists = new Map();
-    constructor(github, workflow, names) {
-        const jobs = jobsOf(workflow);
-        this.environment = environmentOf(jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))) ?? null;
-        this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
-        this.github = github;
-        this.names = names;
-    }
-    async load(optional = null) {
-        const paths = new Set([VARIABLES, SECRETS]);
-        const absent = this.environment === null ? [403, 404] : [404];
-        if (optional === null || (await this.github.find(environmentPath(optional), absent)) !== null)
-            paths.add(secretsPath(optional ?? this.environment));
-        if (this.github.isInOrganization)
-            paths.add(ORGANIZATION_SECRETS);
-        for (const path of paths)
-            this.#lists.set(path, await this.github.list(path, path === VARIABLES ? 'variables' : 'secrets'));
-        return this;
-    }
-    get updatedAt() {
-        return Math.max(0, ...[...this.#lists.values()].flat().map((entry) => Date.parse(entry.updated_at)));
-    }
-    variable(name) {
-        return this.#find(VARIABLES, name)?.value?.trim();
-    }
-    hasSecret(name) {
-        return [secretsPath(this.environmentFor(name)), ORGANIZATION_SECRETS].some((path) => this.#find(path, name));
-    }
-    pathsOf(name) {
-        const lists = [...this.#lists.keys()].filter((path) => path !== ORGANIZATION_SECRETS && this.#find(path, name));
-        return lists.map((path) => `${path}/${name}`);
-    }
-    hasOpenCopy(name) {
-        return this.#find(SECRETS, name) !== undefined;
-    }
-    isInEnvironment(name) {
-        return this.environment !== null && this.#find(secretsPath(this.environment), name) !== undefined;
-    }
-    async deleteOpenCopy(name) {
-        await this.github.send('DELETE', `${SECRETS}/${name}`).catch((0,github_cli/* ignoreStatus */.NK)([404], null));
-    }
-    setSecret(name, value) {
-        return this.github.setSecret(name, value, this.environmentFor(name));
-    }
-    setVariable(name, value) {
-        if (this.variable(name) === undefined)
-            return this.github.send('POST', VARIABLES, { name, value });
-        return this.github.send('PATCH', `${VARIABLES}/${name}`, { value });
-    }
-    async delete(name) {
-        for (const path of this.pathsOf(name))
-            await this.github.send('DELETE', path);
-    }
-    environmentFor(name) {
-        return reads(this.#otherJobs, name) ? null : this.environment;
-    }
-    #find(path, name) {
-        return this.#lists.get(path)?.find((entry) => entry.name === name);
-    }
-}
-function environmentPath(environment) {
-    return `environments/${encodeURIComponent(environment)}`;
-}
-function secretsPath(environment) {
-    return environment === null ? SECRETS : `${environmentPath(environment)}/secrets`;
-}
-
 // EXTERNAL MODULE: ./lib/adapters/github/hashes.js
 var hashes = __webpack_require__(61640);
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/digest-line.js
@@ -897,7 +810,6 @@ function fillJob(document, spec, names, jobSpec) {
 
 
 
-
 function chooseNames({ checkout, files, source }, overwrite, mistaken) {
     const ownNames = namesFor(source.path);
     if (checkout.read(ownNames.path) !== null)
@@ -973,9 +885,10 @@ function readJob(text, job) {
         }
         return () => '';
     };
+    const environment = ['jobs', job, 'environment'];
     return {
         labels: readLabels(document.getIn(['jobs', job, 'runs-on'])),
-        environment: environmentOf(document.toJS()?.jobs?.[job]),
+        environment: [document.getIn(environment), document.getIn([...environment, 'name'])].find((each) => typeof each === 'string'),
         ownStep: findStep(/^(?!tailscale\/)./),
         tailscaleStep: findStep(/^tailscale\//),
     };
@@ -1720,6 +1633,93 @@ function listCredentials(project, { suffix }, settings) {
         { name: `HEADSCALE_URL${suffix}`, prompt: "Headscale's URL", isVariable: true },
         { name: `HEADSCALE_AUTHKEY${suffix}`, prompt: 'Headscale key', source: headscaleKeyStep(project) },
     ];
+}
+
+;// CONCATENATED MODULE: ./lib/workstation/init/access/secret-store.js
+
+
+function reads(workflow, name) {
+    return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
+}
+function environmentOf(job) {
+    return typeof job?.environment === 'string' ? job.environment : job?.environment?.name;
+}
+function jobsOf(workflow) {
+    return Object.values((0,dist/* parseDocument */.Tp)(workflow).toJS()?.jobs ?? {});
+}
+const SECRETS = 'actions/secrets';
+const VARIABLES = 'actions/variables';
+const ORGANIZATION_SECRETS = 'actions/organization-secrets';
+class SecretStore {
+    environment;
+    github;
+    names;
+    #otherJobs;
+    #lists = new Map();
+    constructor(github, workflow, names) {
+        const jobs = jobsOf(workflow);
+        this.environment = environmentOf(jobs.find((job) => reads(JSON.stringify(job), names.keys.privateKey))) ?? null;
+        this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
+        this.github = github;
+        this.names = names;
+    }
+    async load(optional = null) {
+        const paths = new Set([VARIABLES, SECRETS]);
+        const absent = this.environment === null ? [403, 404] : [404];
+        if (optional === null || (await this.github.find(environmentPath(optional), absent)) !== null)
+            paths.add(secretsPath(optional ?? this.environment));
+        if (this.github.isInOrganization)
+            paths.add(ORGANIZATION_SECRETS);
+        for (const path of paths)
+            this.#lists.set(path, await this.github.list(path, path === VARIABLES ? 'variables' : 'secrets'));
+        return this;
+    }
+    get updatedAt() {
+        return Math.max(0, ...[...this.#lists.values()].flat().map((entry) => Date.parse(entry.updated_at)));
+    }
+    variable(name) {
+        return this.#find(VARIABLES, name)?.value?.trim();
+    }
+    hasSecret(name) {
+        return [secretsPath(this.environmentFor(name)), ORGANIZATION_SECRETS].some((path) => this.#find(path, name));
+    }
+    pathsOf(name) {
+        const lists = [...this.#lists.keys()].filter((path) => path !== ORGANIZATION_SECRETS && this.#find(path, name));
+        return lists.map((path) => `${path}/${name}`);
+    }
+    hasOpenCopy(name) {
+        return this.#find(SECRETS, name) !== undefined;
+    }
+    isInEnvironment(name) {
+        return this.environment !== null && this.#find(secretsPath(this.environment), name) !== undefined;
+    }
+    async deleteOpenCopy(name) {
+        await this.github.send('DELETE', `${SECRETS}/${name}`).catch((0,github_cli/* ignoreStatus */.NK)([404], null));
+    }
+    setSecret(name, value) {
+        return this.github.setSecret(name, value, this.environmentFor(name));
+    }
+    setVariable(name, value) {
+        if (this.variable(name) === undefined)
+            return this.github.send('POST', VARIABLES, { name, value });
+        return this.github.send('PATCH', `${VARIABLES}/${name}`, { value });
+    }
+    async delete(name) {
+        for (const path of this.pathsOf(name))
+            await this.github.send('DELETE', path);
+    }
+    environmentFor(name) {
+        return reads(this.#otherJobs, name) ? null : this.environment;
+    }
+    #find(path, name) {
+        return this.#lists.get(path)?.find((entry) => entry.name === name);
+    }
+}
+function environmentPath(environment) {
+    return `environments/${encodeURIComponent(environment)}`;
+}
+function secretsPath(environment) {
+    return environment === null ? SECRETS : `${environmentPath(environment)}/secrets`;
 }
 
 // EXTERNAL MODULE: ./lib/adapters/github/own-release.js
@@ -2474,9 +2474,10 @@ async function needsEnvironment({ names, spec }, store) {
 function listReadersOutside({ files, checkout }, store, name) {
     return [...files.entries.keys()].filter(merge_effect/* isWorkflowPath */.$).filter((path) => {
         const text = checkout.read(path) ?? '';
+        if (path === store.names.path || !reads(text, name))
+            return false;
         const readers = jobsOf(text).filter((job) => reads(JSON.stringify(job), name));
-        const isConfined = readers.length > 0 && readers.every((job) => environmentOf(job) === store.environment);
-        return path !== store.names.path && reads(text, name) && !isConfined;
+        return readers.length === 0 || readers.some((job) => environmentOf(job) !== store.environment);
     });
 }
 function environmentLine({ environment, names }) {
@@ -2769,8 +2770,11 @@ async function awaitRun(target, event, isWanted) {
 
 
 
-function canTest({ isGenerated, spec }, proposal) {
-    return isGenerated && spec.network !== 'terminal' && (proposal === null || spec.environment === undefined);
+function canTest({ isGenerated, spec }) {
+    return isGenerated && spec.network !== 'terminal';
+}
+function isTestedByMerge({ spec }, proposal) {
+    return proposal !== null && spec.environment !== undefined;
 }
 async function testWorkflow({ checkout, progress }, workflow, proposal, store, outcomes) {
     const { spec, names, access, project } = workflow;
@@ -2794,12 +2798,12 @@ async function testWorkflow({ checkout, progress }, workflow, proposal, store, o
     };
     if (proposal !== null)
         await expectSuccess('plan', () => awaitPlan(target, proposal.existing), actionAccessAdvice(spec));
-    if (spec.network === 'terminal')
+    if (!canTest(workflow))
         return;
     const labels = hostsLabels(spec);
     if (spec.network === 'self-hosted' && !(await github.hasRunner(labels)))
         (0,print/* show */.W)(stepBlocks([registrationStep(labels)]));
-    if (!canTest(workflow, proposal))
+    if (isTestedByMerge(workflow, proposal))
         return (0,print/* say */.c)(`Only ${spec.branch} can use the environment ${spec.environment}, so the merge tests the access to the hosts.`);
     const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
     if (hasNewHost && proposal === null)
@@ -2844,8 +2848,10 @@ async function setUp(session, github, workflow, paths, edits) {
         ? `${github.name}, for use by anyone with write access`
         : `the environment ${store.environment} of ${github.name}`;
     const intents = [...describeGrant(grant, workflow, placeOf), ...describeProposal(proposal, github.name)];
-    const isTested = canTest(workflow, proposal);
-    if (isTested)
+    const locksOutBase = proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey);
+    if (locksOutBase)
+        intents.push(`leave the workflow on ${spec.branch} without a key until you merge`);
+    if (canTest(workflow) && !isTestedByMerge(workflow, proposal))
         intents.push(ACCESS_TEST);
     if (intents.length === 0)
         return (0,print/* say */.c)('Nothing is left to set up.');
@@ -2866,12 +2872,12 @@ async function setUp(session, github, workflow, paths, edits) {
         const work = () => propose(checkout, github, proposal);
         url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
     }
-    reportHostProblems(outcomes, isTested);
+    reportHostProblems(workflow, outcomes);
     if (workflow.isGenerated)
         await testWorkflow(session, workflow, proposal, store, outcomes);
     else
         (0,print/* say */.c)(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
-    if (proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey))
+    if (locksOutBase)
         (0,print/* say */.c)(`The workflow on ${spec.branch} has no key until the merge.`);
     if (url !== null)
         (0,print/* show */.W)(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
@@ -2884,7 +2890,7 @@ async function showSetUp(session, workflow, commit) {
         ...describeGrant(grant, workflow, () => session.checkout.originName() ?? 'your repository on GitHub'),
         `commit the files, and open a pull request into ${workflow.spec.branch}`,
     ];
-    if (canTest(workflow, null))
+    if (canTest(workflow))
         intents.push(ACCESS_TEST);
     (0,print/* show */.W)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
     (0,print/* show */.W)(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
@@ -2932,10 +2938,10 @@ function describeProposal(proposal, repository) {
     const pullRequest = existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`;
     return [...lines, `${pullRequest}, from ${head} into ${base}`];
 }
-function reportHostProblems(outcomes, isTested) {
+function reportHostProblems(workflow, outcomes) {
     const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
     (0,print/* say */.c)(...failed.flatMap(({ problem }) => problem ?? []));
-    const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && isTested ? [] : login.name));
+    const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
     if (unfinished.length > 0)
         throw new errors/* UserError */.yo(`The set-up is unfinished on ${(0,lists/* formatList */.ki)(unfinished)}. Fix that, and run this again.`);
 }

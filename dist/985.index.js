@@ -4178,8 +4178,8 @@ function explainRefusedLogin(group, workflow) {
     const secret = `the secret ${workflow.keySecret}`;
     if (!workflow.hasKey) {
         return (`The ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNamed */ .b7)('ssh-private-key')} is empty, and ${names} rejected the login (${first.evidence}). ` +
-            `Check that the workflow passes on ${secret}. If that is in an environment, the job must name the environment, ` +
-            'and GitHub ignores it in a private repository on the Free plan.');
+            `Store the private key in ${secret}, and check that the workflow passes it on. ` +
+            "An environment's secret is also empty if GitHub ignores the environment, as in a private repository on the Free plan.");
     }
     return (`${names} rejected the key of the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNamed */ .b7)('ssh-private-key')} (${first.evidence}). ` +
         `Check that ${secret} has the right key, and that its public key is in authorized_keys of the ansible_user. ` +
@@ -14192,7 +14192,7 @@ function noBreakSpaceHint(bytes) {
 /* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19809);
 
 
-const LEAD = new RegExp(`${_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .CREDENTIAL_ENDING */ .sW}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`, 'i');
+const LEAD = new RegExp(`${_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .CREDENTIAL_ENDING */ .sW}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@[]{1,64}:(?!\\d+/)(?=[^\\s@]{1,256}@)`, 'i');
 const ASSIGNED = new RegExp(`(=|${_core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .CREDENTIAL_ENDING */ .sW}["']?[:\\s]).+`, 'is');
 function awaitsCredential(line) {
     return line.endsWith('=') && _core_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .ENDS_LIKE_CREDENTIAL */ .Z.test(line.slice(0, -1));
@@ -40851,7 +40851,7 @@ const SECRET_NAME = /(?:token|(?<!config-)secret|password|(?:access|secret)[-_]?
 const SECRET = new RegExp([
     `${SECRET_NAME}["']?(?:=|[ \\t]*:\\s*)["']?[^\\s"']`,
     `(?:--[\\w-]*${SECRET_NAME}|[\\s"']-t)["']?[\\s=]`,
-    /:\/\/[^\s/@:]*:[^\s/@]+@|PRIVATE KEY-----|K10\w+::/.source,
+    /:\/\/[^\s/@:[]*:(?!\d+\/)[^\s@]+@|PRIVATE KEY-----|K10\w+::/.source,
 ].join('|'), 'i');
 function holdsSecret(text) {
     if (text.startsWith('#!'))

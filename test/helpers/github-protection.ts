@@ -50,8 +50,7 @@ export class Protection {
     }
     const [, isRules, branch, isClassic] = /^(rules\/)?branches\/([^/]+)(\/protection)?$/.exec(path) ?? [];
     if (branch === undefined || method !== 'GET') return undefined;
-    const applies = branch === 'main' && !this.isUnavailable;
-    const [classic, rules] = applies ? [this.classic, this.rules] : [null, []];
+    const [classic, rules] = branch === 'main' ? [this.classic, this.rules] : [null, []];
     if (this.isUnavailable && (isRules || isClassic)) return UPGRADE;
     if (isRules) return [200, rules.map((type) => ({ type }))];
     if (isClassic) return isAdministrator && classic !== null ? [200, classic] : NOT_FOUND;

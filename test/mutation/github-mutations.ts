@@ -7,7 +7,23 @@ const recordTest = (name: string) => ({
 
 const namesTest = (name: string) => ({ file: 'test/engine/commands/removed-names.long.test.ts', name });
 
+const environmentTest = (name: string) => ({ file: 'test/workstation/init/access/environment.test.ts', name });
+
 const REVIEW: readonly Mutation[] = [
+  {
+    name: "init: the environment's policy is not read back",
+    file: 'src/workstation/init/access/environment.ts',
+    from: "!== 'restricted') throw openEnvironment(name, branch);",
+    to: "=== 'missing') return;",
+    test: environmentTest('a policy that GitHub has not stored'),
+  },
+  {
+    name: 'init: an environment that admits a further branch is used',
+    file: 'src/workstation/init/access/environment.ts',
+    from: 'policies.every(',
+    to: 'policies.some(',
+    test: environmentTest('stays as it is'),
+  },
   {
     name: 'inputs: a mistyped dry-run is ignored',
     file: 'src/engine/commands/invocation/invoke.ts',

@@ -5,7 +5,7 @@ import { textsIn, type Value, Vaulted } from './value.js';
 
 /** What precedes a credential: its name and a separator, a flag, the prefix of a k3s token, or the user in a URL. */
 const LEAD = new RegExp(
-  `${CREDENTIAL_ENDING}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`,
+  `${CREDENTIAL_ENDING}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@[]{1,64}:(?!\\d+/)(?=[^\\s@]{1,256}@)`,
   'i',
 );
 const ASSIGNED = new RegExp(`(=|${CREDENTIAL_ENDING}["']?[:\\s]).+`, 'is');

@@ -80,7 +80,13 @@ export class GitHubRepository {
     const path = `branches/${encodeURIComponent(branch)}`;
     const details = await this.find<Branch>(path);
     if (!details?.protected) return false;
-    const rules = await this.find<readonly { readonly type: string }[]>(`rules/${path}?per_page=100`, [403, 404]);
+    type Rules = readonly { readonly type: string }[];
+    const rules = await this.find<Rules>(`rules/${path}?per_page=100`).catch((error: Error) => {
+      if (error.message.includes('Upgrade to GitHub')) return 'ignored' as const;
+      throw error;
+    });
+    // A private repository on the Free plan may still list the protection that it had as a public one.
+    if (rules === 'ignored') return false;
     if (rules?.some(({ type }) => type === 'pull_request')) return true;
     const classic = await this.find<object>(`${path}/protection`, [403, 404]);
     // Only an administrator can read a classic rule. For anyone else, it may require pull requests.

@@ -18,7 +18,7 @@ import { pinSteps } from './next-steps/pin-actions.js';
 import { listDoubts, mergeSteps } from './next-steps/workflow-steps.js';
 import type { Commit } from './pull-request/commit.js';
 import { type Proposal, planProposal, propose, switchToHead } from './pull-request/open-pull-request.js';
-import { canTest, testWorkflow } from './pull-request/test-workflow.js';
+import { canTest, isTestedByMerge, testWorkflow } from './pull-request/test-workflow.js';
 import { requireConfirmation } from './questions.js';
 import type { InitSession } from './session.js';
 import type { DraftedWorkflow } from './workflow/draft-workflow.js';
@@ -49,8 +49,9 @@ export async function setUp(
       ? `${github.name}, for use by anyone with write access`
       : `the environment ${store.environment} of ${github.name}`;
   const intents = [...describeGrant(grant, workflow, placeOf), ...describeProposal(proposal, github.name)];
-  const isTested = canTest(workflow, proposal);
-  if (isTested) intents.push(ACCESS_TEST);
+  const locksOutBase = proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey);
+  if (locksOutBase) intents.push(`leave the workflow on ${spec.branch} without a key until you merge`);
+  if (canTest(workflow) && !isTestedByMerge(workflow, proposal)) intents.push(ACCESS_TEST);
   if (intents.length === 0) return say('Nothing is left to set up.');
   const doubts = [...listDoubts(workflow, options, github.isPrivate), ...keyReaderDoubts(workflow, store)];
   if (proposal !== null) doubts.push(...baseDoubts(session, github, proposal), ...proposal.commit.checks);
@@ -70,11 +71,10 @@ export async function setUp(
     const work = (): Promise<string> => propose(checkout, github, proposal);
     url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
   }
-  reportHostProblems(outcomes, isTested);
+  reportHostProblems(workflow, outcomes);
   if (workflow.isGenerated) await testWorkflow(session, workflow, proposal, store, outcomes);
   else say(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
-  if (proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey))
-    say(`The workflow on ${spec.branch} has no key until the merge.`);
+  if (locksOutBase) say(`The workflow on ${spec.branch} has no key until the merge.`);
   if (url !== null) show(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
 }
 
@@ -88,7 +88,7 @@ export async function showSetUp(session: InitSession, workflow: DraftedWorkflow,
     ...describeGrant(grant, workflow, () => session.checkout.originName() ?? 'your repository on GitHub'),
     `commit the files, and open a pull request into ${workflow.spec.branch}`,
   ];
-  if (canTest(workflow, null)) intents.push(ACCESS_TEST);
+  if (canTest(workflow)) intents.push(ACCESS_TEST);
   show(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
   show(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
 }
@@ -145,10 +145,10 @@ function describeProposal(proposal: Proposal | null, repository: string): readon
 }
 
 /** A host whose file init cannot edit may get the key from a playbook, so the access test decides about that one. */
-function reportHostProblems(outcomes: readonly KeyOutcome[], isTested: boolean): void {
+function reportHostProblems(workflow: DraftedWorkflow, outcomes: readonly KeyOutcome[]): void {
   const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
   say(...failed.flatMap(({ problem }) => problem ?? []));
-  const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && isTested ? [] : login.name));
+  const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
   if (unfinished.length > 0)
     throw new UserError(`The set-up is unfinished on ${formatList(unfinished)}. Fix that, and run this again.`);
 }

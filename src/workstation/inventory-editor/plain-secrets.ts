@@ -23,7 +23,7 @@ const SECRET_FORMAT = new RegExp(
   anyOf(
     /\bK10\w+::|\b[th]skey-\w/, // A token of k3s, Tailscale or Headscale.
     /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, // A bootstrap token.
-    /:\/\/[^\s/:@]*:[^\s/@{$]+@/, // A URL with a password.
+    /:\/\/[^\s/:@[]*:(?!\d+\/)[^\s@{$]+@/, // A URL with a password.
     /PRIVATE KEY-----/,
   ),
 );

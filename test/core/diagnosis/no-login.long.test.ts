@@ -56,7 +56,9 @@ test('the problem names the secret or the variable that is at fault', async () =
     flat(markdownOf((await on.manual({ mode: 'status' }, { ...failing(failureOf), ...options })).check));
   const noKey = { inputs: { 'ssh-private-key': '' } };
 
-  expect(await status(() => REJECTED, noKey)).toMatch(/ssh-private-key is empty.* secret FLEET_SSH_KEY,/);
+  expect(await status(() => REJECTED, noKey)).toMatch(
+    /ssh-private-key is empty.* secret FLEET_SSH_KEY,.*ignores the environment/,
+  );
   const second = { ...noKey, env: { GITHUB_WORKFLOW: 'fleet-role-prod-hosts' } };
   expect(await status(() => REJECTED, second)).toContain('FLEET_SSH_KEY_PROD_HOSTS');
 

@@ -23,6 +23,7 @@ test.each([
   ['a: K10plain::server:plain', ''],
   ['a: abcdef.0123456789abcdef', ''],
   ['a: postgres://k3s:plain@db/k3s', ''],
+  ['a: postgres://k3s:Ab3/plain@db/k3s', ''],
   [`a: ${HEX}`, ''],
   [`a: ${HEX}${HEX}`, ''],
   [`k3s_token: ${HEX}${HEX}`, 'k3s_token'],

@@ -86,8 +86,8 @@ function explainRefusedLogin(group: Group, workflow: WorkflowAccess | undefined)
   if (!workflow.hasKey) {
     return (
       `The ${optionNamed('ssh-private-key')} is empty, and ${names} rejected the login (${first.evidence}). ` +
-      `Check that the workflow passes on ${secret}. If that is in an environment, the job must name the environment, ` +
-      'and GitHub ignores it in a private repository on the Free plan.'
+      `Store the private key in ${secret}, and check that the workflow passes it on. ` +
+      "An environment's secret is also empty if GitHub ignores the environment, as in a private repository on the Free plan."
     );
   }
   return (

@@ -35,9 +35,9 @@ export async function needsEnvironment({ names, spec }: DraftedWorkflow, store: 
 export function listReadersOutside({ files, checkout }: Project, store: SecretStore, name: string): readonly string[] {
   return [...files.entries.keys()].filter(isWorkflowPath).filter((path) => {
     const text = checkout.read(path) ?? '';
+    if (path === store.names.path || !reads(text, name)) return false;
     const readers = jobsOf(text).filter((job) => reads(JSON.stringify(job), name));
-    const isConfined = readers.length > 0 && readers.every((job) => environmentOf(job) === store.environment);
-    return path !== store.names.path && reads(text, name) && !isConfined;
+    return readers.length === 0 || readers.some((job) => environmentOf(job) !== store.environment);
   });
 }
 

@@ -14,12 +14,14 @@ import { hostsLabels } from '../workflow/runners.js';
 import type { Proposal } from './open-pull-request.js';
 import { awaitPlan, hasFailed, type Run, type RunTarget, readFailure, testAccess } from './workflow-runs.js';
 
-/**
- * A manual run of the user's own workflow could do anything, such as rejoin a server. An environment gives its secrets
- * to no pull request's branch, and admitting one even briefly would give the key to every writer.
- */
-export function canTest({ isGenerated, spec }: DraftedWorkflow, proposal: Proposal | null): boolean {
-  return isGenerated && spec.network !== 'terminal' && (proposal === null || spec.environment === undefined);
+/** A manual run of the user's own workflow could do anything, such as rejoin a server. */
+export function canTest({ isGenerated, spec }: DraftedWorkflow): boolean {
+  return isGenerated && spec.network !== 'terminal';
+}
+
+/** An environment rejects the pull request's branch, and admitting it even briefly would give every writer the key. */
+export function isTestedByMerge({ spec }: DraftedWorkflow, proposal: Proposal | null): boolean {
+  return proposal !== null && spec.environment !== undefined;
 }
 
 export async function testWorkflow(
@@ -52,10 +54,10 @@ export async function testWorkflow(
 
   if (proposal !== null)
     await expectSuccess('plan', () => awaitPlan(target, proposal.existing), actionAccessAdvice(spec));
-  if (spec.network === 'terminal') return;
+  if (!canTest(workflow)) return;
   const labels = hostsLabels(spec);
   if (spec.network === 'self-hosted' && !(await github.hasRunner(labels))) show(stepBlocks([registrationStep(labels)]));
-  if (!canTest(workflow, proposal))
+  if (isTestedByMerge(workflow, proposal))
     return say(
       `Only ${spec.branch} can use the environment ${spec.environment}, so the merge tests the access to the hosts.`,
     );

@@ -5,7 +5,6 @@ import { isSeq, parseDocument } from 'yaml';
 import { inventoryAt } from '#core/inventory/paths.js';
 import type { Checkout } from '#workstation/inventory-editor/checkout.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
-import { environmentOf } from '../access/secret-store.js';
 import { matchesDigestLine, pinsIn, withoutDigestLine } from './digest-line.js';
 import type { Network } from './network.js';
 import {
@@ -121,9 +120,12 @@ function readJob(text: string, job: Job): JobReader {
     }
     return () => '';
   };
+  const environment = ['jobs', job, 'environment'];
   return {
     labels: readLabels(document.getIn(['jobs', job, 'runs-on'])),
-    environment: environmentOf(document.toJS()?.jobs?.[job]),
+    environment: [document.getIn(environment), document.getIn([...environment, 'name'])].find(
+      (each) => typeof each === 'string',
+    ),
     ownStep: findStep(/^(?!tailscale\/)./),
     tailscaleStep: findStep(/^tailscale\//),
   };

@@ -73,6 +73,16 @@ test.each(WITH_HOSTS)('the %s workflow plans every pull request without secrets'
   expect({ paths, inputs, plansWithVault, ...choicesIn(text) }).toEqual({ ...SPEC, network });
 });
 
+test('only the job hosts gets the environment, in the line that the manual shows, and a later init keeps it', () => {
+  const text = renderWorkflow({ ...SPEC, environment: 'fleet' });
+  const { jobs } = parse(text);
+  const [documented] = /^environment: .*/m.exec(page('docs/reference/workflow.md'));
+  expect([workflowProblems(text), jobs.plan.environment]).toEqual([[], undefined]);
+  expect(jobs.hosts).toMatchObject(parse(documented));
+  expect(choicesIn(text).environment).toBe('fleet');
+  expect(choicesIn(text.replace(/environment: .*/, 'environment: production')).environment).toBe('production');
+});
+
 const page = (path: string): string => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8');
 
 test.each(WITH_HOSTS)('the %s workflow follows the security advice', (network) => {

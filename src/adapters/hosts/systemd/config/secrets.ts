@@ -23,7 +23,7 @@ const SECRET = new RegExp(
     // `--token X` or `-t X`
     `(?:--[\\w-]*${SECRET_NAME}|[\\s"']-t)["']?[\\s=]`,
     // A password in a URL, a PEM key, or a full k3s token
-    /:\/\/[^\s/@:]*:[^\s/@]+@|PRIVATE KEY-----|K10\w+::/.source,
+    /:\/\/[^\s/@:[]*:(?!\d+\/)[^\s@]+@|PRIVATE KEY-----|K10\w+::/.source,
   ].join('|'),
   'i',
 );

@@ -13,6 +13,7 @@ test.each([
   'etcd-s3-secret-key: abc',
   'vpn-auth: "name=tailscale,joinKey=abc"',
   'datastore-endpoint: mysql://k3s:abc@tcp(db:3306)/k3s',
+  'HTTPS_PROXY=http://robot:Ab3/x9@proxy:3128',
   "K3S_TOKEN='abc'",
   'AWS_SECRET_ACCESS_KEY=abc',
   'Environment="K3S_TOKEN=abc"',

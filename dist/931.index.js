@@ -2477,7 +2477,8 @@ function listReadersOutside({ files, checkout }, store, name) {
         if (path === store.names.path || !reads(text, name))
             return false;
         const readers = jobsOf(text).filter((job) => reads(JSON.stringify(job), name));
-        return readers.length === 0 || readers.some((job) => environmentOf(job) !== store.environment);
+        const hasOwnCopy = (environment = '') => environment === store.environment || /^fleet(?:-|$)/.test(environment);
+        return readers.length === 0 || !readers.every((job) => hasOwnCopy(environmentOf(job)));
     });
 }
 function environmentLine({ environment, names }) {
@@ -2618,10 +2619,14 @@ async function grantAccess(session, workflow, store, grant) {
         await progress.during('Creating the environment', create, `Created the environment ${environment}`);
     }
     const storedKey = grant.key === 'stored' ? store.variable(workflow.names.keys.publicKey) : undefined;
+    const replacesOpenKey = openCopies.includes(workflow.names.keys.privateKey);
+    if (replacesOpenKey)
+        await storeCredentials(session, workflow, store, grant);
     const outcomes = await (grant.key === 'new'
         ? installNewKey(session, workflow, store)
         : connectHosts(session, workflow, store, storedKey));
-    await storeCredentials(session, workflow, store, grant);
+    if (!replacesOpenKey)
+        await storeCredentials(session, workflow, store, grant);
     for (const name of openCopies)
         await progress.during(`Deleting ${name}`, () => store.deleteOpenCopy(name), `Deleted the repository's own ${name}`);
     return outcomes;
@@ -2848,7 +2853,9 @@ async function setUp(session, github, workflow, paths, edits) {
         ? `${github.name}, for use by anyone with write access`
         : `the environment ${store.environment} of ${github.name}`;
     const intents = [...describeGrant(grant, workflow, placeOf), ...describeProposal(proposal, github.name)];
-    const locksOutBase = proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey);
+    const merged = checkout.readAt(`refs/remotes/origin/${spec.branch}`, names.path);
+    const readsOpenKey = reads(merged, names.keys.privateKey) && new SecretStore(github, merged, names).environment === null;
+    const locksOutBase = workflow.isProtected && readsOpenKey && grant.key !== 'unused';
     if (locksOutBase)
         intents.push(`leave the workflow on ${spec.branch} without a key until you merge`);
     if (canTest(workflow) && !isTestedByMerge(workflow, proposal))

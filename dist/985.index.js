@@ -19568,8 +19568,9 @@ function collectNotes(state, atStart, steps, atEnd) {
         ...skippedServerNotes(atEnd),
         ...pendingNotes(atEnd),
         ...(0,playbooks/* provisioningNotes */.T)(atStart),
-        ...(0,former_servers/* deletedKeysNotes */.X)(steps),
-        ...(0,former_servers/* leftoverKeysNotes */.r)(atStart, steps),
+        ...(0,former_servers/* deletedKeysNotes */.XC)(steps),
+        ...(0,former_servers/* laterDeletionNotes */.gR)(atStart, steps),
+        ...(0,former_servers/* leftoverKeysNotes */.re)(atStart, steps),
     ];
 }
 function listChanges(input, intent, scope, isOffline) {
@@ -20491,17 +20492,28 @@ function isConverged(state) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   X: () => (/* binding */ deletedKeysNotes),
-/* harmony export */   r: () => (/* binding */ leftoverKeysNotes)
+/* harmony export */   XC: () => (/* binding */ deletedKeysNotes),
+/* harmony export */   gR: () => (/* binding */ laterDeletionNotes),
+/* harmony export */   re: () => (/* binding */ leftoverKeysNotes)
 /* harmony export */ });
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
 /* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
 /* harmony import */ var _core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9775);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
 
 
 
+
+const DELETED = 'the CA keys, the datastore and the snapshots';
 function deletedKeysNotes(steps) {
-    return noteOn((0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']), (names) => `The CA keys, the datastore and the snapshots on ${names} are deleted, because agents have their own token.`);
+    return noteOn((0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']), (names) => `Because agents have their own token, the apply permanently deletes ${DELETED} on ${names}.`);
+}
+function laterDeletionNotes(facts, steps) {
+    const lost = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed']).filter((name) => {
+        const host = facts.host(name);
+        return host?.desiredRole === 'agent' && host.current === null && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === true;
+    });
+    return noteOn(lost, (names) => `The first apply that reaches ${names} again permanently deletes ${DELETED} there.`);
 }
 function leftoverKeysNotes(facts, steps) {
     const isResumed = (host) => host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
@@ -20514,9 +20526,11 @@ function leftoverKeysNotes(facts, steps) {
         return [...new Set(leaving.map(({ host }) => host))].filter((name) => !purged.includes(name));
     };
     const mayDelete = !facts.state.observed.isLive && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === undefined;
-    const exception = mayDelete ? ' If agents have their own token, the apply deletes them and the datastore.' : '';
+    const exception = mayDelete
+        ? `, unless the cluster has an agent token. In that case, the apply deletes ${DELETED}`
+        : '';
     return [
-        ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}.${exception}`),
+        ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
         ...noteOn(listHosts('nobody'), (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`),
     ];
 }
@@ -20525,7 +20539,7 @@ function noteOn(hosts, describe) {
     if (first === undefined)
         return [];
     const purge = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .purgeKeys */ .IT)(hosts.length === 1 ? first : 'HOST'));
-    return [{ code: 'leftover-keys', message: describe(hosts.join(', '), purge), hosts }];
+    return [{ code: 'leftover-keys', message: describe((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(hosts, hosts.length), purge), hosts }];
 }
 
 
@@ -30465,11 +30479,13 @@ function describeWayBack(plan) {
 /* harmony export */ });
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81091);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8031);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5423);
-/* harmony import */ var _state_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(12488);
+/* harmony import */ var _core_plan_notes_former_servers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40973);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81091);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8031);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5423);
+/* harmony import */ var _state_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(12488);
+
 
 
 
@@ -30478,16 +30494,16 @@ function describeWayBack(plan) {
 
 
 function listMergeNotices(report) {
-    const history = [describeUnapplied, _state_record_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRecordedState */ .Nw];
+    const history = [describeUnapplied, _state_record_js__WEBPACK_IMPORTED_MODULE_6__/* .describeRecordedState */ .Nw];
     const notices = [
         describeOtherBranch,
         describeMovedBase,
-        ...((0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForPrerequisite */ .vC)(report) ? history.toReversed() : history),
+        ...((0,_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .failsForPrerequisite */ .vC)(report) ? history.toReversed() : history),
     ];
     return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
 }
 function describeOtherBranch({ merge, plan }) {
-    if (merge?.effect !== 'other-branch' || plan.clusters.every(_select_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .isUnchanged */ ._5))
+    if (merge?.effect !== 'other-branch' || plan.clusters.every(_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .isUnchanged */ ._5))
         return null;
     return [
         `Merging into ${merge.branch} changes no host.`,
@@ -30500,7 +30516,7 @@ function describeMovedBase({ movedBase }) {
     const { branch, files } = movedBase;
     return [
         `This plan is out of date, because the inventory has changed on ${branch}.`,
-        `The plan lacks the latest changes of ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(files)}. Update this branch to see what the merge will do.`,
+        `The plan lacks the latest changes of ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(files)}. Update this branch to see what the merge will do.`,
     ];
 }
 function describeUnapplied(report) {
@@ -30521,17 +30537,20 @@ function describeUnapplied(report) {
         ];
     }
     if (awaitsReview) {
-        const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .failsForReview */ .Ro)(report) ? ', and re-run this check' : ' after the merge';
+        const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .failsForReview */ .Ro)(report) ? ', and re-run this check' : ' after the merge';
         return [
-            `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn).join(' ')}`,
+            `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describePurpose */ .Sn).join(' ')}`,
             `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}${accept}. Otherwise, revert that commit.`,
         ];
     }
     const otherwise = alternatives
-        .map((plan) => ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn)(plan)}`)
+        .flatMap((plan) => [
+        ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describePurpose */ .Sn)(plan)}`,
+        ...(0,_core_plan_notes_former_servers_js__WEBPACK_IMPORTED_MODULE_2__/* .deletedKeysNotes */ .XC)(plan.steps).map(({ message }) => ` ${message}`),
+    ])
         .join('');
     if (retried.length === 0) {
-        const otherWork = report.plan.clusters.filter(({ steps }) => steps.length > 0).map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn);
+        const otherWork = report.plan.clusters.filter(({ steps }) => steps.length > 0).map(_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describePurpose */ .Sn);
         return [
             ['Merging takes back a change that has not been applied completely.', ...otherWork].join(' '),
             `${cause}${otherwise}`,
@@ -30541,7 +30560,7 @@ function describeUnapplied(report) {
     return [headline, `${[cause, ...advice].join(' ')}${otherwise}`];
 }
 function describeRetry({ own, retried, isBaseValid }) {
-    const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn).join(' ');
+    const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describePurpose */ .Sn).join(' ');
     const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.record === undefined);
     const advice = upgrades
         ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
@@ -48476,12 +48495,12 @@ function checkRemovedHost({ members }, host) {
         return { code: 'unreachable', message: `fleet-role cannot reach ${name}. ${observation.message}`, hosts: [name] };
     let doubt = host.unknownState;
     if (host.current?.clusterId !== members.identity)
-        doubt ??= 'it has no record of having been a server of this cluster';
+        doubt ??= 'the host has no record of having been a server of this cluster';
     if (!host.hasFenceFile || host.runningRole !== null || host.hasServerData)
-        doubt ??= 'it is not as its removal left it';
+        doubt ??= 'k3s runs there, or could start with a datastore';
     if (doubt === null)
         return null;
-    const message = `fleet-role deletes nothing on ${name}, because ${doubt}. If nothing else uses the machine, wipe its disk.`;
+    const message = `Nothing is deleted on ${name}, because ${doubt}. If it was a server and has no other use now, wipe its disk.`;
     return { code: 'unknown-state', message, hosts: [name] };
 }
 function listRemainingSecrets(name, keys, snapshotDirectory) {
@@ -49569,7 +49588,7 @@ function isMaintenanceProgress({ code }) {
     return code === 'maintenance-pending';
 }
 async function noteRemainingWork({ view, steps, preflight, notes, options }) {
-    notes.push(...(0,former_servers/* leftoverKeysNotes */.r)(view.start.facts, steps.started));
+    notes.push(...(0,former_servers/* leftoverKeysNotes */.re)(view.start.facts, steps.started));
     notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
 }
 

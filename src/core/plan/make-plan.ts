@@ -21,7 +21,7 @@ import type { PlanInput } from './inputs/plan-inputs.js';
 import { withFixesOfRefusedApply } from './next-apply/plan-next-apply.js';
 import { listPossibleRestarts } from './next-apply/possible-restarts.js';
 import { isConverged } from './next-steps.js';
-import { deletedKeysNotes, leftoverKeysNotes } from './notes/former-servers.js';
+import { deletedKeysNotes, laterDeletionNotes, leftoverKeysNotes } from './notes/former-servers.js';
 import { assumedJoinNotes } from './notes/join-urls.js';
 import { lostHostNotes, skippedServerNotes } from './notes/lost-hosts.js';
 import { pendingNotes } from './notes/pending-work.js';
@@ -128,6 +128,7 @@ function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[
     ...pendingNotes(atEnd),
     ...provisioningNotes(atStart),
     ...deletedKeysNotes(steps),
+    ...laterDeletionNotes(atStart, steps),
     ...leftoverKeysNotes(atStart, steps),
   ];
 }

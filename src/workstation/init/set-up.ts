@@ -12,7 +12,7 @@ import { say, show } from '#workstation/terminal/print.js';
 import type { KeyOutcome } from './access/authorized-keys.js';
 import { environmentLine, listReadersOutside } from './access/environment.js';
 import { describeGrant, grantAccess, planGrant } from './access/grant-access.js';
-import { SecretStore } from './access/secret-store.js';
+import { reads, SecretStore } from './access/secret-store.js';
 import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './next-steps/common-steps.js';
 import { pinSteps } from './next-steps/pin-actions.js';
 import { listDoubts, mergeSteps } from './next-steps/workflow-steps.js';
@@ -49,7 +49,10 @@ export async function setUp(
       ? `${github.name}, for use by anyone with write access`
       : `the environment ${store.environment} of ${github.name}`;
   const intents = [...describeGrant(grant, workflow, placeOf), ...describeProposal(proposal, github.name)];
-  const locksOutBase = proposal?.hasWorkflow && grant.openCopies.includes(names.keys.privateKey);
+  const merged = checkout.readAt(`refs/remotes/origin/${spec.branch}`, names.path);
+  const readsOpenKey =
+    reads(merged, names.keys.privateKey) && new SecretStore(github, merged, names).environment === null;
+  const locksOutBase = workflow.isProtected && readsOpenKey && grant.key !== 'unused';
   if (locksOutBase) intents.push(`leave the workflow on ${spec.branch} without a key until you merge`);
   if (canTest(workflow) && !isTestedByMerge(workflow, proposal)) intents.push(ACCESS_TEST);
   if (intents.length === 0) return say('Nothing is left to set up.');

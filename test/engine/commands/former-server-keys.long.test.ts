@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { powerOff } from '../../model/events.js';
+import { powerOff, reconnect } from '../../model/events.js';
 import { start, withMachine } from '../../model/fleet.js';
 import { flat } from './five-hosts.js';
 import { failing, isGreen, textOf, upgradingOwner } from './upgrading-owner.js';
@@ -26,7 +26,7 @@ describe.each([true, false])('on Macs: %s', (macs) => {
   test('with an agent token, a demotion deletes the keys after a snapshot and before the agent starts', async () => {
     const owner = await ownerOf(macs);
     const { plan, apply } = await owner.merge(owner.swap('mini3', 'mini4'), owner.record());
-    expect(textOf(plan)).toContain('The CA keys, the datastore and the snapshots on mini3 are deleted');
+    expect(textOf(plan)).toContain('permanently deletes the CA keys, the datastore and the snapshots on mini3');
     expect(textOf(plan) + textOf(apply)).not.toContain('keys stay');
     expect([isGreen(apply), owner.keysOn('mini3')]).toEqual([true, 'purged']);
     expect(owner.steps.filter((step) => /^snapshot|^(?:purge-keys|start-service|uncordon) mini3/.test(step))).toEqual([
@@ -44,7 +44,7 @@ describe.each([true, false])('on Macs: %s', (macs) => {
     const owner = await ownerOf(macs, { hasAgentToken: false });
     const { plan, apply } = await owner.merge(owner.swap('mini3', 'mini4'));
     for (const job of [plan, apply]) expect(textOf(job)).toContain('The CA keys stay on mini3');
-    expect(textOf(plan)).not.toContain('own token');
+    expect(textOf(plan)).not.toMatch(/deletes|agent token/);
     expect(owner.keysOn('mini3')).toBe(true);
   });
 
@@ -60,6 +60,24 @@ describe.each([true, false])('on Macs: %s', (macs) => {
       expect(owner.keysOn('mini3')).toBe('purged');
     },
   );
+
+  test('the plan that gives up a dead server announces the deletion at its return', async () => {
+    const owner = await ownerOf(macs);
+    owner.operator.happen(powerOff, 'mini2');
+    const { plan } = await owner.merge(() => owner.session.run('move mini2 mini4 --lost'));
+    expect(textOf(plan)).toContain('The first apply that reaches mini2 again permanently deletes');
+    owner.operator.happen(reconnect, 'mini2');
+    await owner.merge(owner.unrelated);
+    expect(owner.session.state.machines.mini2).toMatchObject({ agent: 'runs', demoted: 'purged' });
+  });
+
+  test('the revert of a failed move announces the deletion on the server that it demotes', async () => {
+    const owner = await ownerOf(macs);
+    await owner.merge(owner.swap('mini3', 'mini4'), failing('start-service', 'mini3'));
+    const { plan } = await owner.merge(owner.swap('mini4', 'mini3'));
+    expect(textOf(plan)).toMatch(/permanently deletes .* on mini4/);
+    expect(owner.keysOn('mini4')).toBe('purged');
+  });
 
   test('the archive stays if another server dies during the demotion', async () => {
     const owner = await ownerOf(macs);
@@ -99,14 +117,14 @@ describe.each([true, false])('on Macs: %s', (macs) => {
 test('a plan that has no state record says that the apply may delete the keys', async () => {
   const { swap, session } = await ownerOf(false);
   swap('mini3', 'mini4')();
-  expect(flat(await session.run('plan'))).toContain('If agents have their own token, the apply deletes them');
+  expect(flat(await session.run('plan'))).toContain('unless the cluster has an agent token');
 });
 
 test.each([
   [
     'runs k3s again',
     (state) => start(withMachine(state, 'mini3', { roleFile: null }), 'mini3', 'server'),
-    /not as its removal left it/,
+    /k3s runs there/,
   ],
   ['belongs to another cluster', (state) => withMachine(state, 'mini3', { written: 7 }), /no record of having been/],
   ['is off', (state) => powerOff(state, 'mini3'), /cannot reach mini3/],

@@ -7,13 +7,24 @@ import { listHostsOfSelectedSteps } from '#core/operations/step-properties.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { hasAgentToken } from '#core/state/purge-keys.js';
+import { formatList } from '#core/text/lists.js';
+
+const DELETED = 'the CA keys, the datastore and the snapshots';
 
 export function deletedKeysNotes(steps: readonly Step[]): readonly Note[] {
   return noteOn(
     listHostsOfSelectedSteps(steps, ['purge-keys']),
-    (names) =>
-      `The CA keys, the datastore and the snapshots on ${names} are deleted, because agents have their own token.`,
+    (names) => `Because agents have their own token, the apply permanently deletes ${DELETED} on ${names}.`,
   );
+}
+
+/** The apply that finishes the demotion of a lost server may belong to any later edit, whose plan cannot show it. */
+export function laterDeletionNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
+  const lost = listHostsOfSelectedSteps(steps, ['confirm-removed']).filter((name) => {
+    const host = facts.host(name);
+    return host?.desiredRole === 'agent' && host.current === null && hasAgentToken(facts) === true;
+  });
+  return noteOn(lost, (names) => `The first apply that reaches ${names} again permanently deletes ${DELETED} there.`);
 }
 
 export function leftoverKeysNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
@@ -30,9 +41,11 @@ export function leftoverKeysNotes(facts: Facts, steps: readonly Step[]): readonl
   };
   // An offline plan without a state record cannot tell whether the apply will delete them.
   const mayDelete = !facts.state.observed.isLive && hasAgentToken(facts) === undefined;
-  const exception = mayDelete ? ' If agents have their own token, the apply deletes them and the datastore.' : '';
+  const exception = mayDelete
+    ? `, unless the cluster has an agent token. In that case, the apply deletes ${DELETED}`
+    : '';
   return [
-    ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}.${exception}`),
+    ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
     ...noteOn(
       listHosts('nobody'),
       (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`,
@@ -44,5 +57,5 @@ function noteOn(hosts: readonly string[], describe: (names: string, purge: strin
   const [first] = hosts;
   if (first === undefined) return [];
   const purge = quoteCommands(purgeKeys(hosts.length === 1 ? first : 'HOST'));
-  return [{ code: 'leftover-keys', message: describe(hosts.join(', '), purge), hosts }];
+  return [{ code: 'leftover-keys', message: describe(formatList(hosts, hosts.length), purge), hosts }];
 }

@@ -3,6 +3,7 @@
 
 import { byFrontEnd, optionValue } from '#core/messages/option-names.js';
 import { APPLY, quoteCommands } from '#core/operations/remedy.js';
+import { deletedKeysNotes } from '#core/plan/notes/former-servers.js';
 import { formatList } from '#core/text/lists.js';
 import type { RunReport, UnappliedChange } from '../run-report.js';
 import { isUnchanged } from '../select-findings.js';
@@ -64,10 +65,10 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
     ];
   }
   const otherwise = alternatives
-    .map(
-      (plan) =>
-        ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${describePurpose(plan)}`,
-    )
+    .flatMap((plan) => [
+      ` If the hosts have already got to commit ${plan.base?.slice(0, 12)}, the plan is: ${describePurpose(plan)}`,
+      ...deletedKeysNotes(plan.steps).map(({ message }) => ` ${message}`),
+    ])
     .join('');
   if (retried.length === 0) {
     const otherWork = report.plan.clusters.filter(({ steps }) => steps.length > 0).map(describePurpose);

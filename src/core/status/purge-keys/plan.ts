@@ -78,11 +78,11 @@ function checkRemovedHost({ members }: Facts, host: HostFacts): Refusal | null {
     return { code: 'unreachable', message: `fleet-role cannot reach ${name}. ${observation.message}`, hosts: [name] };
   let doubt = host.unknownState;
   if (host.current?.clusterId !== members.identity)
-    doubt ??= 'it has no record of having been a server of this cluster';
+    doubt ??= 'the host has no record of having been a server of this cluster';
   if (!host.hasFenceFile || host.runningRole !== null || host.hasServerData)
-    doubt ??= 'it is not as its removal left it';
+    doubt ??= 'k3s runs there, or could start with a datastore';
   if (doubt === null) return null;
-  const message = `fleet-role deletes nothing on ${name}, because ${doubt}. If nothing else uses the machine, wipe its disk.`;
+  const message = `Nothing is deleted on ${name}, because ${doubt}. If it was a server and has no other use now, wipe its disk.`;
   return { code: 'unknown-state', message, hosts: [name] };
 }
 

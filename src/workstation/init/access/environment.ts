@@ -31,13 +31,16 @@ export async function needsEnvironment({ names, spec }: DraftedWorkflow, store: 
   return state !== 'restricted';
 }
 
-/** The other workflows that read this secret outside the environment, and so need the repository's own copy. */
+/** The other workflows that read this secret outside an environment of init's, and so need the repository's own copy. */
 export function listReadersOutside({ files, checkout }: Project, store: SecretStore, name: string): readonly string[] {
   return [...files.entries.keys()].filter(isWorkflowPath).filter((path) => {
     const text = checkout.read(path) ?? '';
     if (path === store.names.path || !reads(text, name)) return false;
     const readers = jobsOf(text).filter((job) => reads(JSON.stringify(job), name));
-    return readers.length === 0 || readers.some((job) => environmentOf(job) !== store.environment);
+    // init gives the environment of each inventory a copy of its own.
+    const hasOwnCopy = (environment = ''): boolean =>
+      environment === store.environment || /^fleet(?:-|$)/.test(environment);
+    return readers.length === 0 || !readers.every((job) => hasOwnCopy(environmentOf(job)));
   });
 }
 

@@ -155,10 +155,13 @@ export async function grantAccess(
     await progress.during('Creating the environment', create, `Created the environment ${environment}`);
   }
   const storedKey = grant.key === 'stored' ? store.variable(workflow.names.keys.publicKey) : undefined;
+  // The user may not have a password at hand. If the key were replaced first, the workflow would be locked out meanwhile.
+  const replacesOpenKey = openCopies.includes(workflow.names.keys.privateKey);
+  if (replacesOpenKey) await storeCredentials(session, workflow, store, grant);
   const outcomes = await (grant.key === 'new'
     ? installNewKey(session, workflow, store)
     : connectHosts(session, workflow, store, storedKey));
-  await storeCredentials(session, workflow, store, grant);
+  if (!replacesOpenKey) await storeCredentials(session, workflow, store, grant);
   for (const name of openCopies)
     await progress.during(`Deleting ${name}`, () => store.deleteOpenCopy(name), `Deleted the repository's own ${name}`);
   return outcomes;

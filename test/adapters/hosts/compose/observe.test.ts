@@ -12,7 +12,7 @@ const observe = (connection, host) => compose.observe({ connection, host });
 const CONTAINER = {
   id: 'a1',
   name: '/k3s',
-  image: 'k3s',
+  imageName: 'k3s',
   state: 'running',
   restarts: 3,
   command: ['/entry', 'server'],

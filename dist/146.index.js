@@ -52,8 +52,7 @@ async function runDemo({ terminal, ...output }, logger) {
             readInput: (name) => inputs[name] ?? '',
             terminal: terminal && { ...terminal, blocksOf: (report) => terminal.blocksOf({ ...report, isDraft: true }) },
         });
-        logger.info('Try two of your own hosts, in the repository that holds your inventory:');
-        logger.info('  fleet-role move SERVER AGENT --dry-run');
+        logger.info("In your inventory's repository, try: fleet-role move SERVER AGENT --dry-run");
         return exitCode;
     }
     finally {

@@ -20527,7 +20527,7 @@ function leftoverKeysNotes(facts, steps) {
     };
     const mayDelete = !facts.state.observed.isLive && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === undefined;
     const exception = mayDelete
-        ? `, unless the cluster has an agent token. In that case, the apply deletes ${DELETED}`
+        ? ', unless agents have their own token. Then the apply deletes them and the old datastore'
         : '';
     return [
         ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),

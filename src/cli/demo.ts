@@ -41,8 +41,7 @@ export async function runDemo(
       // There is nothing to merge, and the report of a draft does not advise that.
       terminal: terminal && { ...terminal, blocksOf: (report) => terminal.blocksOf({ ...report, isDraft: true }) },
     });
-    logger.info('Try two of your own hosts, in the repository that holds your inventory:');
-    logger.info('  fleet-role move SERVER AGENT --dry-run');
+    logger.info("In your inventory's repository, try: fleet-role move SERVER AGENT --dry-run");
     return exitCode;
   } finally {
     await removeDirectory(repository);

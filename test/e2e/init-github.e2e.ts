@@ -1,6 +1,6 @@
 import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { generateKey } from '#workstation/init/access/workflow-key.js';
 import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
 import { command, tryCommand } from '../helpers/command.js';
@@ -425,47 +425,43 @@ describe('branch protection', () => {
     expect([openSecrets(), await logsIn(0)]).toEqual([[], true]);
   });
 
-  // The later set-up makes every request of the first one too.
-  test.each(inject('isFullSuite') ? ['from the start', 'later'] : ['later'])(
-    'if main is protected %s, init continues after each request',
-    async (when) => {
-      if (when === 'later') {
-        await init(TAILSCALE, [YES, ...OAUTH]);
-        await mergeAndPull();
-      }
-      github.protection.rules = ['pull_request'];
-      const before = new Map(github.secrets);
-      // Without the repository's details, init offers only to write the files.
-      const seen = new Set(['GET /repos/octo/fleet']);
-      const leaks: string[] = [];
-      github.losesAnswer = (line) => {
-        for (const [name, value] of github.secretsOn('other')) if (before.get(name) !== value) leaks.push(line);
-        // The environment is read again after each request that changes it.
-        const stage = line.includes('environments') ? github.writes.filter(changesEnvironment).length : '';
-        return seen.size < seen.add(line + stage).size;
-      };
-      for (let code = 1; code !== 0; ) {
-        const stored = github.protection.secretsOn('main');
-        const missing = OAUTH.filter((_, index) => !stored.has(['TS_OAUTH_CLIENT_ID', 'TS_OAUTH_SECRET'][index]));
-        const earlier = seen.size;
-        const result = await user.terminal(`init ${TAILSCALE}`.split(' '), [YES, ...missing]);
-        ({ code } = result);
-        expect(code === 0 || seen.size > earlier, result.output).toBe(true);
-      }
-      expect(leaks).toEqual([]);
-      expect(seen.size).toBeGreaterThan(20);
-      expect([openSecrets(), github.secretsOn('main').size, await logsIn(0), await logsIn(1)]).toEqual([
-        [],
-        3,
-        true,
-        true,
-      ]);
-      expect(github.writes.filter(changesEnvironment)).toEqual([
-        'PUT environments/fleet',
-        'POST environments/fleet/deployment-branch-policies',
-      ]);
-    },
-  );
+  test.each(['from the start', 'later'])('if main is protected %s, init continues after each request', async (when) => {
+    if (when === 'later') {
+      await init(TAILSCALE, [YES, ...OAUTH]);
+      await mergeAndPull();
+    }
+    github.protection.rules = ['pull_request'];
+    const before = new Map(github.secrets);
+    // Without the repository's details, init offers only to write the files.
+    const seen = new Set(['GET /repos/octo/fleet']);
+    const leaks: string[] = [];
+    github.losesAnswer = (line) => {
+      for (const [name, value] of github.secretsOn('other')) if (before.get(name) !== value) leaks.push(line);
+      // The environment is read again after each request that changes it.
+      const stage = line.includes('environments') ? github.writes.filter(changesEnvironment).length : '';
+      return seen.size < seen.add(line + stage).size;
+    };
+    for (let code = 1; code !== 0; ) {
+      const stored = github.protection.secretsOn('main');
+      const missing = OAUTH.filter((_, index) => !stored.has(['TS_OAUTH_CLIENT_ID', 'TS_OAUTH_SECRET'][index]));
+      const earlier = seen.size;
+      const result = await user.terminal(`init ${TAILSCALE}`.split(' '), [YES, ...missing]);
+      ({ code } = result);
+      expect(code === 0 || seen.size > earlier, result.output).toBe(true);
+    }
+    expect(leaks).toEqual([]);
+    expect(seen.size).toBeGreaterThan(20);
+    expect([openSecrets(), github.secretsOn('main').size, await logsIn(0), await logsIn(1)]).toEqual([
+      [],
+      3,
+      true,
+      true,
+    ]);
+    expect(github.writes.filter(changesEnvironment)).toEqual([
+      'PUT environments/fleet',
+      'POST environments/fleet/deployment-branch-policies',
+    ]);
+  });
 });
 
 test('a new key replaces the one from before a renaming, also on a host that sleeps through that', async () => {

@@ -204,8 +204,8 @@ const TRUST: readonly Mutation[] = [
   {
     name: 'trust: a demotion deletes the archive without a snapshot of its own',
     file: 'src/core/plan/role-change/delete-keys.ts',
-    from: '...snapshotFirst(facts,',
-    to: '...[].concat([], [] ??',
+    from: 'about to be deleted.`),',
+    to: 'about to be deleted.`).slice(0, 0),',
     test: keysTest('after purge-keys has failed'),
   },
   {

@@ -42,7 +42,7 @@ export function leftoverKeysNotes(facts: Facts, steps: readonly Step[]): readonl
   // An offline plan without a state record cannot tell whether the apply will delete them.
   const mayDelete = !facts.state.observed.isLive && hasAgentToken(facts) === undefined;
   const exception = mayDelete
-    ? `, unless the cluster has an agent token. In that case, the apply deletes ${DELETED}`
+    ? ', unless agents have their own token. Then the apply deletes them and the old datastore'
     : '';
   return [
     ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),

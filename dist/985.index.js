@@ -17223,8 +17223,8 @@ function deleteKeysSteps(facts, host) {
 function isDemotedMember({ members, state }, host) {
     const { rollsBack, recovery } = state.intent;
     const isPlanned = recovery === undefined && (rollsBack === undefined || host.entry.before?.role === 'server');
-    const wasRemoved = host.node?.previouslyRemoved === true && host.current?.clusterId === members.identity;
-    return host.desiredRole === 'agent' && isPlanned && wasRemoved;
+    const wasRemoved = host.did('confirm-removed') || host.node?.previouslyRemoved === true;
+    return host.desiredRole === 'agent' && isPlanned && wasRemoved && host.current?.clusterId === members.identity;
 }
 function isDataSafeElsewhere({ members, hosts }) {
     const hasRemainingServer = hosts.some(({ isHealthyVoter, desiredRole }) => isHealthyVoter && desiredRole === 'server');
@@ -20506,14 +20506,14 @@ function isConverged(state) {
 
 const DELETED = 'the CA keys, the datastore and the snapshots';
 function deletedKeysNotes(steps) {
-    return noteOn((0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']), (names) => `Because agents have their own token, the apply permanently deletes ${DELETED} on ${names}.`);
+    return noteOn('data-loss', (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']), (names) => `Because agents have their own token, the apply permanently deletes ${DELETED} on ${names}.`);
 }
 function laterDeletionNotes(facts, steps) {
     const lost = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed']).filter((name) => {
         const host = facts.host(name);
         return host?.desiredRole === 'agent' && host.current === null && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === true;
     });
-    return noteOn(lost, (names) => `The first apply that reaches ${names} again permanently deletes ${DELETED} there.`);
+    return noteOn('data-loss', lost, (names) => `The first apply that reaches ${names} again permanently deletes ${DELETED} there.`);
 }
 function leftoverKeysNotes(facts, steps) {
     const isResumed = (host) => host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
@@ -20530,16 +20530,16 @@ function leftoverKeysNotes(facts, steps) {
         ? ', unless agents have their own token. Then the apply deletes them and the old datastore'
         : '';
     return [
-        ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
-        ...noteOn(listHosts('nobody'), (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`),
+        ...noteOn('leftover-keys', listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
+        ...noteOn('leftover-keys', listHosts('nobody'), (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`),
     ];
 }
-function noteOn(hosts, describe) {
+function noteOn(code, hosts, describe) {
     const [first] = hosts;
     if (first === undefined)
         return [];
     const purge = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .purgeKeys */ .IT)(hosts.length === 1 ? first : 'HOST'));
-    return [{ code: 'leftover-keys', message: describe((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(hosts, hosts.length), purge), hosts }];
+    return [{ code, message: describe((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(hosts, hosts.length), purge), hosts }];
 }
 
 
@@ -21612,6 +21612,7 @@ function afterPrepareService(facts, host, step) {
         onHost: {
             ...changeService(host, step.role, { state: 'stopped', guarded: true, taints }),
             agentCommands: host.current?.agentCommands ?? peer?.current?.agentCommands,
+            hasAgentToken: peer?.current?.hasAgentToken ?? host.current?.hasAgentToken,
             ...newContainerSettings(host, step.role, step.joinUrl, step.joinUrl),
             tlsSans: undefined,
             serverLeftovers: [],
@@ -49795,8 +49796,10 @@ function hasNothingToRecord(assessment) {
         return true;
     return intent.relation === 'same' && (0,last_applied_record/* isSameWork */.cq)((0,deferred_work/* storedWork */.RD)(facts), (0,pending_work/* workAfterSuccess */.D$)(facts, input.baseCommit));
 }
-const IMPACT = { harmless: 0, interrupts: 1, changesRole: 2 };
+const IMPACT = { harmless: 0, interrupts: 1, changesRole: 2, deletesData: 3 };
 function rateImpact(step) {
+    if (step.action === 'purge-keys')
+        return IMPACT.deletesData;
     if ((0,step_properties/* changesRole */.yH)(step))
         return IMPACT.changesRole;
     return (0,step_properties/* isDisruptive */.Oy)(step) ? IMPACT.interrupts : IMPACT.harmless;
@@ -52099,6 +52102,7 @@ const PHASE_ENDS = {
     'stop-service': ({ host, role, isIdle }) => (isIdle ? null : `Stopped the k3s ${role} on ${host}`),
     'start-service': ({ host, restoresApi }) => (restoresApi ? `Started the k3s server on ${host}` : null),
     'back-up-datastore': ({ host }) => `Copied the datastore on ${host}`,
+    'purge-keys': ({ host }) => `Deleted the former server's keys and data on ${host}`,
     'reset-cluster': ({ host }) => `Reset etcd on ${host}`,
     'undo-reset': ({ host }) => `Undid any reset on ${host}`,
     'run-command': ({ host }) => `Ran the command for ${host}`,

@@ -138,6 +138,7 @@ stage('with an agent token, the demoted server has no CA key left, and can be pr
   for (const [agent, server] of moves) {
     const { code, stdout, stderr } = await user.run(['apply', '--yes']);
     expect(code, stdout + stderr).toBe(0);
+    expect.soft(unwrapped(stdout)).toMatch(new RegExp(`permanently deletes .* on ${agent}\\..*Drained`));
     expect.soft(unwrapped(stdout)).not.toMatch(/keys stay|server token/);
     expect(await fleet.voters(server)).toEqual([server]);
     expect(await fleet.ready(server)).toEqual(['mini-1', 'mini-2']);

@@ -339,11 +339,15 @@ export function checkNothingUndone(command: Command, { effects }: Outcome): void
 /**
  * Throws if a run disrupts a host although its dry run, from the same state, was blocked or refused and did not announce
  * that. A dry run announces that the apply waits for a refusal to clear or continues once the API is back, and which
- * hosts a failed check is waived for.
+ * hosts a failed check is waived for. A deletion of keys must be in every dry run's steps.
  */
 export function checkAnnounced(dryRun: ClusterPlan, effects: readonly Effect[]): void {
   const { preflight, refusals, steps } = dryRun;
-  if (refusals.length === 0 || refusals.some(({ retryable }) => retryable) || restoresApi(dryRun)) return;
+  if (refusals.some(({ retryable }) => retryable) || restoresApi(dryRun)) return;
+  const isShown = ({ action, host }: Step) => steps.some((step) => step.action === action && step.host === host);
+  const deletion = effects.find(({ step }) => step.action === 'purge-keys' && !isShown(step));
+  if (deletion !== undefined) throw new Violation('unannounced step', `purge-keys ${deletion.step.host}`);
+  if (refusals.length === 0) return;
   const isBlocked = preflight.results.some(({ effect }) => effect === 'blocks');
   const announced = isBlocked ? (preflight.waivedFor ?? []) : steps.map(({ host }) => host);
   const other = effects.find(({ step }) => DISRUPTIVE.includes(step.action) && !announced.includes(step.host));

@@ -209,6 +209,20 @@ const TRUST: readonly Mutation[] = [
     test: keysTest('after purge-keys has failed'),
   },
   {
+    name: 'trust: a demotion keeps the keys if k3s annotates the Node late',
+    file: 'src/core/plan/role-change/delete-keys.ts',
+    from: "host.did('confirm-removed') || ",
+    to: '',
+    test: keysTest('has not confirmed the removal'),
+  },
+  {
+    name: 'trust: the plan for an only server omits the deletion of its keys',
+    file: 'src/core/plan/prediction/services.ts',
+    from: 'peer?.current?.hasAgentToken ?? ',
+    to: '',
+    test: keysTest('a move of the only server'),
+  },
+  {
     name: "trust: a demotion deletes a datastore that is not the cluster's",
     file: 'src/core/plan/role-change/delete-keys.ts',
     from: ' && host.current?.clusterId === members.identity',

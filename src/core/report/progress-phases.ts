@@ -16,6 +16,7 @@ const PHASE_ENDS: { readonly [A in Action]?: DescribeEnd<A> } = {
   // The run may be refused once the API is back, so no later phase is certain to mention this start.
   'start-service': ({ host, restoresApi }) => (restoresApi ? `Started the k3s server on ${host}` : null),
   'back-up-datastore': ({ host }) => `Copied the datastore on ${host}`,
+  'purge-keys': ({ host }) => `Deleted the former server's keys and data on ${host}`,
   'reset-cluster': ({ host }) => `Reset etcd on ${host}`,
   'undo-reset': ({ host }) => `Undid any reset on ${host}`,
   'run-command': ({ host }) => `Ran the command for ${host}`,

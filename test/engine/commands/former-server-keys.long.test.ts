@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { powerOff, reconnect } from '../../model/events.js';
-import { start, withMachine } from '../../model/fleet.js';
+import { start, withMachine, withNode } from '../../model/fleet.js';
 import { flat } from './five-hosts.js';
 import { failing, isGreen, textOf, upgradingOwner } from './upgrading-owner.js';
 
@@ -38,6 +38,24 @@ describe.each([true, false])('on Macs: %s', (macs) => {
 
     expect(isGreen((await owner.merge(owner.swap('mini4', 'mini3'))).apply)).toBe(true);
     await owner.operator.expectRoles([1, 2, 3], [4, 5]);
+  });
+
+  test('a terminal announces and reports the deletion, also in a move of the only server', async () => {
+    const { swap, operator, session, keysOn } = await ownerOf(macs, { servers: 1 });
+    swap('mini1', 'mini2')();
+    await operator.commit();
+    expect(flat(await session.run('apply --dry-run'))).toMatch(/permanently deletes .* on mini1/);
+    expect(flat(await session.run('apply --yes'))).toMatch(/permanently deletes .* on mini1.*Deleted the .* on mini1/);
+    expect(keysOn('mini1')).toBe('purged');
+  });
+
+  // If the leaving server runs k3s's etcd controller, another one annotates the Node only after it has got the Lease.
+  test('the keys are deleted although k3s has not confirmed the removal on the Node yet', async () => {
+    const owner = await ownerOf(macs);
+    const beforeStep = (state, { action, host }) =>
+      action === 'settle' && host === 'mini3' ? withNode(state, host, { previouslyRemoved: false }) : state;
+    await owner.merge(owner.swap('mini3', 'mini4'), { beforeStep });
+    expect(owner.keysOn('mini3')).toBe('purged');
   });
 
   test('without one, the archive stays, and the plan says only that', async () => {

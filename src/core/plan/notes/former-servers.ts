@@ -1,6 +1,6 @@
 // Says what becomes of the cluster's keys on a server that is demoted or removed. `facts` precedes the steps.
 
-import type { Note } from '#core/operations/refusal.js';
+import type { Note, NoteCode } from '#core/operations/refusal.js';
 import { purgeKeys, quoteCommands } from '#core/operations/remedy.js';
 import type { Step } from '#core/operations/step.js';
 import { listHostsOfSelectedSteps } from '#core/operations/step-properties.js';
@@ -13,6 +13,7 @@ const DELETED = 'the CA keys, the datastore and the snapshots';
 
 export function deletedKeysNotes(steps: readonly Step[]): readonly Note[] {
   return noteOn(
+    'data-loss',
     listHostsOfSelectedSteps(steps, ['purge-keys']),
     (names) => `Because agents have their own token, the apply permanently deletes ${DELETED} on ${names}.`,
   );
@@ -24,7 +25,11 @@ export function laterDeletionNotes(facts: Facts, steps: readonly Step[]): readon
     const host = facts.host(name);
     return host?.desiredRole === 'agent' && host.current === null && hasAgentToken(facts) === true;
   });
-  return noteOn(lost, (names) => `The first apply that reaches ${names} again permanently deletes ${DELETED} there.`);
+  return noteOn(
+    'data-loss',
+    lost,
+    (names) => `The first apply that reaches ${names} again permanently deletes ${DELETED} there.`,
+  );
 }
 
 export function leftoverKeysNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
@@ -45,17 +50,26 @@ export function leftoverKeysNotes(facts: Facts, steps: readonly Step[]): readonl
     ? ', unless agents have their own token. Then the apply deletes them and the old datastore'
     : '';
   return [
-    ...noteOn(listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
     ...noteOn(
+      'leftover-keys',
+      listHosts('agent'),
+      (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`,
+    ),
+    ...noteOn(
+      'leftover-keys',
       listHosts('nobody'),
       (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`,
     ),
   ];
 }
 
-function noteOn(hosts: readonly string[], describe: (names: string, purge: string) => string): readonly Note[] {
+function noteOn(
+  code: NoteCode,
+  hosts: readonly string[],
+  describe: (names: string, purge: string) => string,
+): readonly Note[] {
   const [first] = hosts;
   if (first === undefined) return [];
   const purge = quoteCommands(purgeKeys(hosts.length === 1 ? first : 'HOST'));
-  return [{ code: 'leftover-keys', message: describe(formatList(hosts, hosts.length), purge), hosts }];
+  return [{ code, message: describe(formatList(hosts, hosts.length), purge), hosts }];
 }

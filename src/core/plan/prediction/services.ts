@@ -63,6 +63,7 @@ export function afterPrepareService(facts: Facts, host: HostFacts, step: StepOf<
     onHost: {
       ...changeService(host, step.role, { state: 'stopped', guarded: true, taints }),
       agentCommands: host.current?.agentCommands ?? peer?.current?.agentCommands,
+      hasAgentToken: peer?.current?.hasAgentToken ?? host.current?.hasAgentToken,
       ...newContainerSettings(host, step.role, step.joinUrl, step.joinUrl),
       tlsSans: undefined,
       serverLeftovers: [],

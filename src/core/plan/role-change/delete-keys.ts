@@ -20,14 +20,15 @@ export function deleteKeysSteps(facts: Facts, host: HostFacts): readonly Step[] 
 
 /**
  * The datastore must be a copy of the cluster's. That of a reinstalled machine, or of a server that a recovery has left
- * behind, may hold data that no snapshot has. Neither has left etcd through a removal that its Node records.
+ * behind, may hold data that no snapshot has. The former has another identity, and the latter was not removed.
  */
 function isDemotedMember({ members, state }: Facts, host: HostFacts): boolean {
   const { rollsBack, recovery } = state.intent;
   // A rollback finishes a demotion, but also undoes a promotion, whose plan has shown no deletion.
   const isPlanned = recovery === undefined && (rollsBack === undefined || host.entry.before?.role === 'server');
-  const wasRemoved = host.node?.previouslyRemoved === true && host.current?.clusterId === members.identity;
-  return host.desiredRole === 'agent' && isPlanned && wasRemoved;
+  // If the leaving server ran k3s's etcd controller, the Node records the removal only after another has taken over.
+  const wasRemoved = host.did('confirm-removed') || host.node?.previouslyRemoved === true;
+  return host.desiredRole === 'agent' && isPlanned && wasRemoved && host.current?.clusterId === members.identity;
 }
 
 /** The way back from an unfinished upgrade may be a snapshot in the archive. */

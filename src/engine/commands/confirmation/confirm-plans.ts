@@ -69,9 +69,10 @@ function hasNothingToRecord(assessment: Assessment): boolean {
 }
 
 /** Confirming a step on a host also covers unforeseen steps there of the same or a lower impact. */
-const IMPACT = { harmless: 0, interrupts: 1, changesRole: 2 } as const;
+const IMPACT = { harmless: 0, interrupts: 1, changesRole: 2, deletesData: 3 } as const;
 
 function rateImpact(step: Step): number {
+  if (step.action === 'purge-keys') return IMPACT.deletesData;
   if (changesRole(step)) return IMPACT.changesRole;
   return isDisruptive(step) ? IMPACT.interrupts : IMPACT.harmless;
 }

@@ -27,6 +27,7 @@ test.each<[string, boolean, Step[], Step[]]>([
   ['the confirmed change while another host has drifted', true, [remove('n1')], [remove('n3')]],
   ['a drain of another host', false, [drain('n3')], []],
   ['the start of a removal where only a restart was confirmed', false, [drain('n2')], [remove('n2')]],
+  ['a deletion of keys where only a demotion was confirmed', false, [{ action: 'purge-keys', host: 'n1' }], []],
 ])('a running apply allows %s: %s', (_title, ok, batch, remaining) => {
   const check = limitToConfirmed([drain('n1'), remove('n1'), drain('n2'), restart('n2')]);
   expect(check([drain('n1')], []).ok).toBe(true);

@@ -19,14 +19,14 @@ export function deleteKeysSteps(facts: Facts, host: HostFacts): readonly Step[] 
 }
 
 /**
- * The datastore must be a copy of the cluster's. That of a reinstalled machine, or of a server that a recovery has left
- * behind, may hold data that no snapshot has. The former has another identity, and the latter was not removed.
+ * A reinstalled machine, or a server that a recovery has left behind, may hold data that no snapshot has. So the host
+ * must have this cluster's identity, and must have left etcd through the removal of its member.
  */
 function isDemotedMember({ members, state }: Facts, host: HostFacts): boolean {
   const { rollsBack, recovery } = state.intent;
   // A rollback finishes a demotion, but also undoes a promotion, whose plan has shown no deletion.
   const isPlanned = recovery === undefined && (rollsBack === undefined || host.entry.before?.role === 'server');
-  // If the leaving server ran k3s's etcd controller, the Node records the removal only after another has taken over.
+  // k3s records the removal on the Node. If this host ran that controller, the record waits for a leader election.
   const wasRemoved = host.did('confirm-removed') || host.node?.previouslyRemoved === true;
   return host.desiredRole === 'agent' && isPlanned && wasRemoved && host.current?.clusterId === members.identity;
 }

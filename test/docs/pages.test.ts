@@ -3,9 +3,12 @@ import { basename, dirname, join, relative } from 'node:path';
 import { marked } from 'marked';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
+import { createProgram } from '#cli/program.js';
 import { CHECK_CODES } from '#core/preflight/check.js';
+import { statusBlocks } from '#core/report/commands/status.js';
 import { readSettings } from '#core/settings/settings.js';
 import { RESTART_CHECKS } from '#core/state/restart/overridable-checks.js';
+import type { FleetStatus } from '#core/status/status-json.js';
 import { tryCommand } from '../helpers/command.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { workflowProblems } from '../helpers/workflow-schema.js';
@@ -60,6 +63,66 @@ test('docs/reference/checks.md lists every check, in order', () => {
   const codesUnder = (heading: string) => sectionOf('docs/reference/checks.md', heading).match(/(?<=^\| `)[a-z-]+/gm);
   expect(codesUnder('Preflight checks')).toEqual(CHECK_CODES);
   expect(codesUnder('Checks around a restart')).toEqual(expect.arrayContaining([...RESTART_CHECKS]));
+});
+
+/** The cells that each column of the status table can show, if a host's fields take every value of the schema. */
+function listStatusCells(): ReadonlyMap<string, ReadonlySet<string>> {
+  type Field = { readonly enum?: readonly unknown[]; readonly type?: string | readonly string[] };
+  const fields: Readonly<Record<string, Field>> = JSON.parse(read('docs/status.schema.json')).$defs.host.properties;
+  const working = { name: '', declaredRole: 'server', runningRole: 'server', service: 'running', ready: true };
+  const hosts = Object.entries(fields).flatMap(([name, field]) => {
+    const values = field.enum ?? (field.type?.includes('boolean') ? [true, false, null] : []);
+    return values.map((value) => ({ ...working, [name]: value }));
+  });
+  const unread = { faultTolerance: null, datastore: null, snapshot: {}, lastApplied: {}, lock: {} };
+  const status = { clusters: [{ ...unread, hosts, problems: [] }] } as unknown as FleetStatus;
+  const { head, rows } = statusBlocks(status, false).find((block) => block.kind === 'table');
+  return new Map(head.map((column, index) => [column, new Set(rows.flatMap((row) => row[index] || []))]));
+}
+
+test('docs/reference/status.md explains every value of the table that is not obvious', () => {
+  const obvious = {
+    DECLARED: 'server agent',
+    RUNNING: 'server agent stopped unreachable ?',
+    READY: 'yes no ?',
+    ETCD: 'leader voter learner unhealthy - ?',
+    GUARDS: 'active none ?',
+  };
+  const covered = Object.entries(obvious).flatMap(([name, text]) => text.split(' ').map((each) => `${name} ${each}`));
+  let column = '';
+  for (const [, name, value] of read('docs/reference/status.md').matchAll(/^\| (?:`([A-Z]+)` )?\| `(.+?)` \|/gm)) {
+    column = name ?? column;
+    covered.push(`${column} ${value}`);
+  }
+  const shown = [...listStatusCells()].flatMap(([name, cells]) => [...cells].map((cell) => `${name} ${cell}`));
+  expect(covered.sort()).toEqual(shown.sort());
+});
+
+test('docs/reference/status.md lists every severity of drift, in order', () => {
+  const { severity } = JSON.parse(read('docs/plan.schema.json')).$defs.cluster.properties.drift.properties;
+  expect(sectionOf('docs/reference/status.md', 'Drift').match(/(?<=\| `)\w+(?=` \|$)/gm)).toEqual(severity.enum);
+});
+
+test.each([
+  'messages',
+  'reference/checks',
+  'reference/cli',
+  'reference/drains',
+  'reference/inputs',
+  'reference/security',
+  'reference/status',
+  'reference/workflow',
+])('the options that %s names exist', (page) => {
+  const known = ['--help', ...createProgram(() => {}).options.map(({ long }) => long)];
+  const ofK3s = ['--datastore-endpoint', '--etcd-server'];
+  const named: string[] = [];
+  void marked.walkTokens(marked.lexer(read(`docs/${page}.md`)), (token) => {
+    // A span that begins with another word is the command of another program, such as kubectl.
+    if (token.type === 'codespan' && /^(?:--|(?:fleet-role|init|move|plan|status) )/.test(token.text))
+      named.push(...(token.text.match(/--[\w-]+/g) ?? []));
+  });
+  expect(named).not.toEqual([]);
+  expect(named.filter((option) => ![...known, ...ofK3s].includes(option))).toEqual([]);
 });
 
 test.each(pages)('the links and npm scripts in %s exist', (page) => {

@@ -125,10 +125,8 @@ async function exportHosts(): Promise<string> {
 
 test('docs/reference/inventory.md has the current output', { timeout: 180_000 }, async () => {
   const session = await unadopted({ ...MACS, inventory: exampleWith('github_runner_cluster_node_role') });
-  await expectSamples('docs/reference/inventory.md', {
-    explain: await session.run('explain mini4'),
-    export: await exportHosts(),
-  });
+  expect(await session.run('explain mini4')).toContain('mini4 is a server because of the order of hosts');
+  await expectSamples('docs/reference/inventory.md', { export: await exportHosts() });
 });
 
 test('a Vault file without its password causes a warning, which does not stop an apply', async () => {

@@ -1,7 +1,8 @@
 import { expect } from 'vitest';
 import { crashLoop, hangEngine, powerOff, repair, stop } from '../../model/events.js';
 import { quiesce } from '../../model/fleet.js';
-import { testPage, testSpecialCase } from './operator.js';
+import { blocks, sectionOf } from '../markdown.js';
+import { testPage, testSpecialCase, testTask } from './operator.js';
 
 testPage('docs/trouble/troubleshooting.md', async (operator) => {
   await operator.adopt();
@@ -13,7 +14,7 @@ testPage('docs/trouble/troubleshooting.md', async (operator) => {
   operator.happen(crashLoop, 'mini4', 'server');
   await operator.run('move mini3 mini4');
   const failure = await operator.commitAndApply({ fails: true });
-  operator.show('rollback', failure, ['✔ Observed', '✔ Stopped the k3s agent'], ['Notes', 'The promotion failed']);
+  expect(failure).toContain('The promotion failed on mini4, which is back in service.');
   operator.revert();
   await operator.commitAndApply();
   await operator.expectRoles([1, 2, 3], [4, 5]);
@@ -45,4 +46,32 @@ testSpecialCase('a move is refused while another server is down, with one piece 
   const before = operator.session.state;
   expect((await operator.commitAndApply({ fails: true })).match(/Wake\s+or\s+reconnect/g)).toHaveLength(1);
   expect(operator.session.state).toEqual(before);
+});
+
+// test/model/keep-what-works.ts takes the same steps after random faults.
+testTask('the example of "Keep what works" leaves a healthy cluster', async (operator) => {
+  await operator.adopt();
+  operator.happen(crashLoop, 'mini2', 'server');
+  operator.happen(crashLoop, 'mini5', 'agent');
+  operator.happen(quiesce);
+  operator.happen(({ nodes: { mini5: _, ...nodes }, ...state }) => ({ ...state, nodes }));
+  const status = await operator.run('status', { fails: true });
+  expect(status).toContain('2 of 3 voters healthy');
+  expect(status).toContain('troubleshooting.md');
+
+  for (const name of ['mini2', 'mini5']) operator.happen(powerOff, name);
+  operator.happen(quiesce);
+  if (operator.isOnMacs) {
+    operator.session.edit(blocks('diff', sectionOf('docs/trouble/troubleshooting.md', 'Keep what works'))[0]);
+  } else {
+    operator.declare('server', 'mini4');
+    operator.declare('agent', 'mini2');
+    operator.declare('deleted', 'mini5');
+  }
+  await operator.commit();
+  if (operator.isOnGitHub) await operator.apply({ fails: true });
+  await operator.run('apply --force-unreachable');
+
+  expect(await operator.expectRoles([1, 3, 4], [])).toContain('3 of 3 voters healthy');
+  expect(operator.session.state.machines.mini2.data).not.toBeNull();
 });

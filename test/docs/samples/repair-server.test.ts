@@ -6,7 +6,7 @@ testPage('docs/trouble/repair-server.md', async (operator) => {
   await operator.adopt();
   operator.happen(loseDatastore, 'mini2');
   expect(await operator.run('status', { fails: true })).toContain('needs-rejoin');
-  operator.show('rejoin', await operator.run('rejoin mini2'), ['✔ Observed', '✔ Saved'], ['Notes', 'Applied']);
+  operator.show('rejoin', await operator.run('rejoin mini2'), ['✔ Observed', 'Applied']);
   await operator.expectRoles([1, 2, 3], [4, 5]);
 
   operator.happen(powerOff, 'mini2');

@@ -12,7 +12,7 @@ testPage('docs/guide/add-or-remove-nodes.md', async (operator, page) => {
   await operator.commit();
   if (!operator.isOnGitHub) expect(await operator.apply({ fails: true })).toContain('[not-provisioned]');
   operator.install('mini6', { servers: minis(1, 2, 3), agents: minis(4, 5, 6) });
-  operator.show('add', await operator.apply(), ['Apply this', 'Applied']);
+  operator.show('add', await operator.apply(), ['✔ Observed', 'Applied']);
   expect(operator.session.state.machines.mini6).toMatchObject({ roleFile: 'agent', guarded: true });
   await operator.expectRoles([1, 2, 3], [4, 5, 6]);
 

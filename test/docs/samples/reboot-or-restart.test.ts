@@ -17,7 +17,7 @@ testPage('docs/guide/reboot-or-restart.md', async (operator) => {
 
   const starts = () => Object.values(operator.session.state.machines).map(({ k3s }) => k3s?.starts);
   const before = starts();
-  operator.show('restart', await operator.run('restart --dry-run'));
+  operator.show('restart', await operator.run('restart --dry-run'), ['This run has']);
   await operator.run('restart', {
     fails: true,
     beforeStep: (state, { action, host }) =>

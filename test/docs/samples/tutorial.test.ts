@@ -13,7 +13,7 @@ testPage('docs/guide/tutorial.md', async (operator) => {
     await operator.start();
     const setUp = await runSetUp(operator.session);
     expect(setUp.split('\n').length).toBeLessThan(45);
-    operator.show('init', setUp, ['Join address', 'init will']);
+    operator.show('init', setUp, ['Join address', 'init will'], ['✔ Authorised', 'Merge']);
   }
   await operator.start();
   const init = await operator.init();

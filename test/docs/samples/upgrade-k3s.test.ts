@@ -60,13 +60,7 @@ testPage(PAGE, async (operator) => {
   await operator.commitAndApply();
   await operator.run('upgrade --dry-run');
   expect(versions(operator.session.state)).toEqual([VERSION]);
-  operator.show(
-    'upgrade',
-    await operator.run('upgrade'),
-    ['✔ Observed', 'Upgrade'],
-    ['For about', 'Notes'],
-    ['Message codes', 'Done'],
-  );
+  operator.show('upgrade', await operator.run('upgrade'), ['✔ Observed', 'Upgrade'], ['For about', 'Done']);
   expect(versions(operator.session.state)).toEqual([NEW]);
   await operator.expectRoles([1, 2, 3], [4, 5]);
 });

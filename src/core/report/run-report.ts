@@ -14,8 +14,6 @@ export interface RunReport {
   readonly isFinished: boolean;
   /** A whole sentence that describes what the apply is waiting for. */
   readonly waitsFor: string | null;
-  /** If a step has several waits: the seconds from its start at which this one ends, for the progress display. */
-  readonly waitLimit?: number | undefined;
   /** The first failure is reported as the cause. */
   readonly failures: readonly Failure[];
   /** The run was cancelled by a signal. */

@@ -39,7 +39,7 @@ export async function purgeKeys(context: CommandContext): Promise<RunReport> {
       removed: former?.entry,
       signal: io.signal,
       assess: (clients) => access.assess(input, clients),
-      progress: (plan) => io.progress(createReport(context, [plan])),
+      progress: (plan, change) => io.progress(() => createReport(context, [plan()]), { change }),
     };
     const purge = await io.during(`Observing ${name}`, () => assessPurge(options));
     const preview = createPreview(context, [purge.plan]);

@@ -45,11 +45,11 @@ export async function recover(context: CommandContext): Promise<RunReport> {
   const { name } = declared.desired.cluster;
   await checkSource(context);
   return withClients({ ...context, inputs: [declared] }, async (access) => {
-    let plan: ClusterPlan | null = null;
+    let report: (() => RunReport) | null = null;
     const showWait = (waitsFor: string, waitLimit?: number): void => {
       // The first observation may have to wait too, as for a server that has crashed lately. It has no plan to report.
-      if (plan === null) io.wait?.(waitsFor, waitLimit);
-      else io.progress({ ...createReport(context, [plan]), waitsFor, waitLimit });
+      if (report === null) io.wait?.(waitsFor, waitLimit);
+      else io.progress(report, { waitsFor, waitLimit });
     };
     const clients = skipLeaderless(access.clients(showWait));
     const observe = async (input: PlanInput, options: RecoveryOptions): Promise<RecoveryAssessment> =>
@@ -58,7 +58,8 @@ export async function recover(context: CommandContext): Promise<RunReport> {
     // The first observation chooses the recovery. The later ones get its request, so that they continue the same one.
     let assessment = await io.during(`Observing ${name}`, () => observe(declared, createRecoveryOptions(settings)));
     const { request } = assessment;
-    plan = planAssessed(assessment);
+    const plan = planAssessed(assessment);
+    report = () => createReport(context, [plan]);
     const preview = createPreview(context, [plan]);
     if (settings.dryRun || plan.steps.length === 0 || io.signal.aborted)
       return { ...preview, cancelled: io.signal.aborted };
@@ -82,9 +83,9 @@ export async function recover(context: CommandContext): Promise<RunReport> {
         assess: (input) => observe(input, request),
         signal: io.signal,
         retryTimeoutSeconds: settings.stepTimeout,
-        progress(current) {
-          plan = current;
-          io.progress(createReport(context, [plan]));
+        progress(current, change) {
+          report = () => createReport(context, [current()]);
+          io.progress(report, { change });
         },
       }),
     );

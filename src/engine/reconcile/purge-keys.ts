@@ -90,7 +90,7 @@ async function executeInOrder(
   outcome: RunOutcome,
   options: PurgeOptions,
 ): Promise<ClusterPlan> {
-  const steps = new StepTracker(plan);
+  const steps = new StepTracker(plan, (change) => options.progress(currentPlan, change));
   const notes: Note[] = [...plan.notes];
   const currentPlan = (): ClusterPlan => ({ ...plan, steps: steps.listAll(), notes: [...notes] });
   const context: StepContext = {
@@ -108,11 +108,9 @@ async function executeInOrder(
   for (const step of plan.steps) {
     if (outcome.failures.length > 0 || options.signal.aborted) break;
     const running = steps.start(step);
-    options.progress(currentPlan());
     const held = await lock.verify();
     const result = held.ok ? await executeStep(step, context) : held;
     steps.finish(running, result);
-    options.progress(currentPlan());
     if (!result.ok) outcome.fail({ kind: 'step', step, reason: result.reason });
   }
   return currentPlan();

@@ -32,7 +32,7 @@ async function move(scenario: Scenario = {}, signal = new AbortController().sign
   const progress = new Progress({ ...view, begin }, { stepTimeout: 600 });
   const { plan, failures } = await runOnModel(change, {
     ...scenario,
-    options: { signal, progress: (current) => progress.update(reportOf(current)) },
+    options: { signal, progress: (current, change) => progress.update(() => reportOf(current()), { change }) },
   });
   const ending = render(
     reportOf(plan, { failures: failures.map((each) => toFailure(each, '')), cancelled: signal.aborted }),

@@ -1,6 +1,6 @@
 import { findUnmetEndState } from '#core/diagnosis/views/end-state.js';
 import type { Step } from '#core/operations/step.js';
-import { isPrerequisite } from '#core/operations/step-properties.js';
+import { changesRole, confirmationKey, isPrerequisite } from '#core/operations/step-properties.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { buildSubset, mergeSubsets } from '#core/state/cluster-subset.js';
 import { Facts } from '#core/state/facts.js';
@@ -9,6 +9,7 @@ import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { runOf } from '#core/state/run-kind.js';
 import { nextSteps } from '../next-steps.js';
+import type { ClusterPlan } from '../plan.js';
 import { listUnfinishedHosts } from '../restart/maintenance/select-hosts.js';
 import { awaitsWorkloads } from '../restart/node-restart.js';
 import { isMovedByEdit } from '../role-change/taints.js';
@@ -64,6 +65,15 @@ export function simulateAgentRestarts(state: ClusterState, next: readonly Step[]
   const subsets = restarts.map(({ end }) => new Facts(end));
   const done = [...state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
   return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
+}
+
+/** Whether the planner's answer to `state` is the next part of an agent's restart in a plan that changes no role. */
+export function restartsAgentAsPlanned(state: ClusterState, plan: Pick<ClusterPlan, 'steps' | 'refusals'>): boolean {
+  const host = new Facts(state).host(plan.steps[0]?.host ?? '');
+  if (host?.desiredRole !== 'agent' || plan.refusals.length > 0 || plan.steps.some(changesRole)) return false;
+  const { steps, refused } = nextSteps(state);
+  const keysOf = (all: readonly Step[]): string => all.slice(0, steps.length).map(confirmationKey).join();
+  return refused.length === 0 && areRestartSteps(host, steps) && keysOf(steps) === keysOf(plan.steps);
 }
 
 /** Null unless the planner has steps for `agent` only, and then begins the restart of `successor`. */

@@ -127,7 +127,8 @@ async function executeInSequence(run: FleetRun): Promise<void> {
 function executeCluster(run: FleetRun, assessment: Assessment, index: number): Promise<ApplyResult> {
   const { access, plans } = run;
   const { settings, io } = run.context;
-  const clients = access.clients((waitsFor, waitLimit) => io.progress({ ...buildReport(run), waitsFor, waitLimit }));
+  let report = (): RunReport => buildReport(run);
+  const clients = access.clients((waitsFor, waitLimit) => io.progress(report, { waitsFor, waitLimit }));
   const wasConfirmed = io.confirm !== undefined;
   const shownEarlier = run.options.confirmedSteps?.[index];
   const limit = limitToConfirmed(shownEarlier ?? plans[index]?.steps ?? [], { hasStarted: shownEarlier !== undefined });
@@ -139,9 +140,9 @@ function executeCluster(run: FleetRun, assessment: Assessment, index: number): P
       signal: io.signal,
       retryTimeoutSeconds: settings.stepTimeout,
       assess: (input) => access.assess(input, clients),
-      progress(plan) {
-        plans[index] = plan;
-        io.progress(buildReport(run));
+      progress(plan, change) {
+        report = () => buildReport({ ...run, plans: plans.with(index, plan()) });
+        io.progress(report, { change });
       },
     }),
   );

@@ -38,7 +38,7 @@ export async function withConfidentialOutput(
     logger,
     during: (text, work, done) => io.during(hide(text), work, hide(done)),
     wait: (text, limit) => io.wait?.(hide(text), limit),
-    progress: (report) => io.progress(hideReport(report)),
+    progress: (report, event) => io.progress(() => hideReport(report()), hide(event)),
     ...(confirm && { confirm: (report, question, ...rest) => confirm(hideReport(report), hide(question), ...rest) }),
   };
   try {

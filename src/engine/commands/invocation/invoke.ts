@@ -98,9 +98,9 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
       onSecretFiles,
       during: (...args) => progress.during(...args),
       wait: (...args) => progress.wait(...args),
-      progress(current) {
-        progress.update(current);
-        checkRun?.progress(() => checkRunOutput(current, messagesUrl()));
+      progress(current, news) {
+        progress.update(current, news);
+        checkRun?.progress(() => checkRunOutput({ ...current(), waitsFor: news.waitsFor ?? null }, messagesUrl()));
       },
     };
     const report = await run(settings, event, io);

@@ -7,6 +7,7 @@ import type { Logger } from '#core/messages/logger.js';
 import type { RunReport } from '#core/report/run-report.js';
 import type { Clients } from '#engine/reconcile/clients.js';
 import type { Audience } from '#engine/revisions/secrets/confidential.js';
+import type { ProgressEvent } from '../progress/progress.js';
 
 /** The signals after which a run stops and cleans up. A terminal sends SIGHUP when it is closed. */
 export const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -31,8 +32,8 @@ export interface Io extends Operator {
   readonly during: <T>(text: string, work: () => Promise<T>, done?: string) => Promise<T>;
   /** Shows what the work of `during` is waiting for, in a command that has no report yet. */
   readonly wait?: (text: string, limitSeconds?: number) => void;
-  /** Called whenever an apply makes progress. */
-  readonly progress: (report: RunReport) => void;
+  /** Called whenever an apply makes progress. The `report` is built only if it is shown. */
+  readonly progress: (report: () => RunReport, event: ProgressEvent) => void;
 }
 
 /** What a user at a command line adds to a run. */

@@ -1,6 +1,5 @@
-// A run reports its whole plan whenever anything changes. `Progress` compares these reports, and tells a view only what
-// is new: a step has started, a phase has ended, or the run is waiting. The view decides how that looks in a log or
-// terminal.
+// `Progress` follows a run's steps and waits, and tells a view when a step has started, a phase has ended, or the run is
+// waiting. The view decides how that looks in a log or terminal.
 
 import type { Action, Step } from '#core/operations/step.js';
 import type { PlannedStep } from '#core/plan/planned-step.js';
@@ -8,6 +7,16 @@ import { phaseEndedBy } from '#core/report/progress-phases.js';
 import type { RunReport } from '#core/report/run-report.js';
 import { describeStep } from '#core/report/step-descriptions.js';
 import { formatDuration } from '#core/text/time.js';
+import type { StepChange } from '#engine/reconcile/executor/step-tracker.js';
+
+/** What is new in a run. An event without `waitsFor` ends the current wait. */
+export interface ProgressEvent {
+  readonly change?: StepChange | undefined;
+  /** A whole sentence that describes what the run is waiting for. */
+  readonly waitsFor?: string;
+  /** If a step has several waits: the seconds from its start at which this one ends. */
+  readonly waitLimit?: number | undefined;
+}
 
 /** Where progress appears. A view implements the events that it shows. */
 export interface ProgressView {
@@ -58,15 +67,15 @@ interface Wait {
   readonly limit: number | undefined;
 }
 
-/** Turns a run's reports into the events of a view. Points in time are in milliseconds since 1970. */
+/** Turns a run's events into those of a view. Points in time are in milliseconds since 1970. */
 export class Progress {
   readonly #view: ProgressView;
   readonly #timeouts: Timeouts;
   /** The texts of the `during` calls in progress, with the innermost last. */
   readonly #phases: string[] = [];
-  /** By the step's key, which is its cluster and its number. */
+  /** By the step's key, which is its host and its action. */
   readonly #runningSteps = new Map<string, RunningStep>();
-  /** The keys of the steps that have begun, and the texts of the waits that have been shown. */
+  /** The texts of the waits that have been shown. */
   readonly #announced = new Set<string>();
   /** The number of steps of each cluster that has begun. */
   readonly #stepTotals = new Map<string, number>();
@@ -99,16 +108,13 @@ export class Progress {
     }
   }
 
-  /** Announces the steps that have started or ended since the last report, and the report's wait. */
-  update(report: RunReport): void {
-    for (const { cluster, steps } of report.plan.clusters) {
-      for (const step of steps.filter(({ state }) => state !== 'to-come')) {
-        const key = `${cluster.name} ${step.number}`;
-        if (step.state !== 'running') this.#finishStep(key, step);
-        else if (this.#markAnnounced(key)) this.#startStep(key, step, cluster.name, steps.length, report);
-      }
+  update(report: () => RunReport, { change, waitsFor, waitLimit }: ProgressEvent): void {
+    if (change !== undefined) {
+      const key = `${change.step.host} ${change.step.action}`;
+      if (change.step.state === 'running') this.#startStep(key, change, report);
+      else this.#finishStep(key, change.step);
     }
-    this.wait(report.waitsFor, report.waitLimit);
+    this.wait(waitsFor ?? null, waitLimit);
   }
 
   /** A null `text` ends the wait. Another text continues it, so its timer keeps running. `limit` is in seconds. */
@@ -118,14 +124,8 @@ export class Progress {
       return;
     }
     this.#wait = { text, limit, since: this.#wait?.since ?? Date.now() };
-    if (this.#markAnnounced(text)) this.#view.wait?.(text);
-  }
-
-  /** Returns false if this was announced before. */
-  #markAnnounced(key: string): boolean {
-    if (this.#announced.has(key)) return false;
-    this.#announced.add(key);
-    return true;
+    if (!this.#announced.has(text)) this.#view.wait?.(text);
+    this.#announced.add(text);
   }
 
   #startTicking(): void {
@@ -139,11 +139,11 @@ export class Progress {
     this.#view.tick(null);
   }
 
-  #startStep(key: string, step: PlannedStep, cluster: string, plannedSteps: number, report: RunReport): void {
+  #startStep(key: string, { cluster, step, total: plannedSteps }: StepChange, report: () => RunReport): void {
     const isFirstOfRun = this.#stepTotals.size === 0;
     const isFirstOfCluster = !this.#stepTotals.has(cluster);
     const endsWaitBetweenSteps = this.#runningSteps.size === 0 && this.#wait !== null;
-    if (isFirstOfRun) this.#view.begin?.(report);
+    if (isFirstOfRun) this.#view.begin?.(report());
     if (isFirstOfCluster) this.#endPhase(`Checked ${cluster}`, true);
     else if (endsWaitBetweenSteps) this.#endPhase(`Waited for ${cluster} to settle`, true);
 
@@ -155,9 +155,8 @@ export class Progress {
   }
 
   #finishStep(key: string, step: PlannedStep): void {
-    const wasRunning = this.#runningSteps.delete(key);
-    if (!wasRunning) return;
-    this.#wait = null;
+    this.#runningSteps.delete(key);
+    if (step.state === 'to-come') return;
     this.#lastStepEnd = Date.now();
     // A step that succeeds gets a line only if it is the last of a phase.
     const text = step.state === 'failed' ? `Failed step: ${describeStep(step)}` : phaseEndedBy(step);

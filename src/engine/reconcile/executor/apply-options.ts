@@ -7,6 +7,7 @@ import type { Scope } from '#core/preflight/scope.js';
 import type { Assessment } from '../assess/assess.js';
 import type { Clients } from '../clients.js';
 import type { RunFailure } from './ending.js';
+import type { StepChange } from './step-tracker.js';
 
 /** Decides whether the `batch` may run, given the `remaining` plan. */
 export type StepCheck = (batch: readonly Step[], remaining: readonly Step[]) => StepResult;
@@ -26,8 +27,8 @@ export interface ApplyOptions extends Clients {
   readonly assess: (input: PlanInput) => Promise<Assessment>;
   /** Set by tests to replace the preflight checks. Defaults to `runPreflight` with these clients. */
   readonly preflight?: (scope: Scope) => Promise<Preflight>;
-  /** Receives the updated plan as the run progresses. */
-  readonly progress: (plan: ClusterPlan) => void;
+  /** Called as the run progresses. The whole `plan` is built only on demand, because it may have thousands of steps. */
+  readonly progress: (plan: () => ClusterPlan, change?: StepChange) => void;
 }
 
 export interface ApplyResult {

@@ -14,7 +14,7 @@ import { RunObserver } from './run-observer.js';
 import { RunOutcome } from './run-outcome.js';
 import { RunView } from './run-view.js';
 import type { Backup, StepContext } from './step-context.js';
-import { StepTracker } from './step-tracker.js';
+import { type StepChange, StepTracker } from './step-tracker.js';
 
 /** The state of the executor's run on one cluster. Each part owns one concern. */
 export interface ClusterRun {
@@ -39,8 +39,8 @@ export interface ClusterRun {
   readonly postponements: Map<string, number>;
 }
 
-export function createRun(first: Assessment, options: ApplyOptions): ClusterRun {
-  const steps = new StepTracker(planAssessed(first));
+export function createRun(first: Assessment, options: ApplyOptions, onStep: (change: StepChange) => void): ClusterRun {
+  const steps = new StepTracker(planAssessed(first), onStep);
   const outcome = new RunOutcome(options.signal);
   const givenUp = new GivenUpHosts();
   const view = new RunView(first, steps, outcome, givenUp);

@@ -19,7 +19,6 @@ import { hostLimit } from '../clients.js';
 import { type ClusterRun, createStepContext } from './cluster-run.js';
 import { executeStep } from './execute-step.js';
 import { needsFreshEvidence } from './reused-answers.js';
-import { reportProgress } from './run-progress.js';
 import { recordPendingWork } from './run-record.js';
 import { authorizeStep, needsAuthorization } from './step-authorization.js';
 
@@ -131,7 +130,6 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
       break;
     }
     run.steps.finish(running, result);
-    reportProgress(run);
 
     if (!result.ok) {
       handleFailure(run, batch, running, result.reason);
@@ -211,9 +209,7 @@ function startStep(run: ClusterRun, batch: Batch, step: Step): PlannedStep {
   const { after, voters } = simulateStep(step, batch.predicted);
   batch.predicted = after;
   const isRollback = run.view.rollback !== null;
-  const running = run.steps.start({ ...step, number: 0, voters, state: 'to-come', isRollback });
-  reportProgress(run);
-  return running;
+  return run.steps.start({ ...step, number: 0, voters, state: 'to-come', isRollback });
 }
 
 /** A failure if the step has already succeeded too often. Null if it may run. */

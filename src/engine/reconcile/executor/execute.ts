@@ -50,7 +50,7 @@ const REFUSAL_POLL_MILLISECONDS = 5000;
 
 /** Brings one cluster to its desired state, starting from the observation in `first`. */
 export async function applyCluster(first: Assessment, options: ApplyOptions): Promise<ApplyResult> {
-  const run = createRun(first, options);
+  const run = createRun(first, options, (change) => reportProgress(run, change));
   let plan: ApplyResult['plan'];
   try {
     // A rollback needs to know which hosts were agents before the first step.
@@ -194,6 +194,7 @@ async function holdBackForPreflight({ view, steps, lock, preflight }: ClusterRun
  */
 async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise<NodeUpgrade | null> {
   const { outcome, view, steps } = run;
+  view.updateKeptPlan();
   const upgrade = findUnfinishedUpgrade(view.start.facts, view.facts(), steps.started);
   const isNodeDown = upgrade && outcome.allowed.continues && outcome.ending !== 'finished' && failIfDown(run, upgrade);
   // The logs come first, because the rollback may delete the unit that failed.

@@ -10,12 +10,11 @@ import type { PlannedStep } from '#core/plan/planned-step.js';
 import { withFailedUpgrade } from '#core/plan/restart/maintenance/failed-upgrade.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import type { ClusterRun } from './cluster-run.js';
-import type { Outline } from './run-view.js';
+import type { StepChange } from './step-tracker.js';
 
-/** Sends the plan of the run in progress to the command. */
-export function reportProgress(run: ClusterRun): void {
-  const steps = run.steps.listAll();
-  run.options.progress(assemblePlan(run, run.view.cachedOutline(steps), steps, []));
+/** Tells the command that the run has made progress. */
+export function reportProgress(run: ClusterRun, change?: StepChange): void {
+  run.options.progress(() => assemblePlan(run, run.steps.listAll(), []), change);
 }
 
 export function buildFinalPlan(run: ClusterRun, failedUpgrade: NodeUpgrade | null): ClusterPlan {
@@ -26,20 +25,15 @@ export function buildFinalPlan(run: ClusterRun, failedUpgrade: NodeUpgrade | nul
     hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
   const refusals = outcome.refusals.filter((refusal) => !isAboutFailedHosts(refusal));
   const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
-  const plan = assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
+  const plan = assemblePlan(run, steps, withFixesOfRefusedApply(view.state, refusals));
   // The run that holds the lock has gone on since this one observed the cluster.
   const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
   if (failedUpgrade === null) return { ...plan, health };
   return withFailedUpgrade({ ...plan, health }, failedUpgrade, view.start.facts, view.facts(), run.backups.at(-1));
 }
 
-function assemblePlan(
-  run: ClusterRun,
-  outline: Outline,
-  steps: readonly PlannedStep[],
-  refusals: readonly Refusal[],
-): ClusterPlan {
-  const plan = { ...run.steps.remaining, ...outline, steps, refusals, notes: collectNotes(run) };
+function assemblePlan(run: ClusterRun, steps: readonly PlannedStep[], refusals: readonly Refusal[]): ClusterPlan {
+  const plan = { ...run.steps.remaining, ...run.view.computeOutline(steps), steps, refusals, notes: collectNotes(run) };
   return withPreflight(plan, run.preflight.latest);
 }
 

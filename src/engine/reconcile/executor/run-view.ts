@@ -1,6 +1,7 @@
 import { buildPlanOutline, makePlan } from '#core/plan/make-plan.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import type { PlannedStep } from '#core/plan/planned-step.js';
+import { restartsAgentAsPlanned } from '#core/plan/prediction/agent-restart-shortcut.js';
 import { predict } from '#core/plan/prediction/predict-step.js';
 import { withRollback } from '#core/plan/role-change/rollback.js';
 import type { ClusterState, NodeUpgrade } from '#core/state/cluster-state.js';
@@ -19,7 +20,7 @@ interface StartingPoint {
 }
 
 /** What a report says that the run is for. */
-export type Outline = Pick<ClusterPlan, 'purpose' | 'impact' | 'changes'>;
+type Outline = Pick<ClusterPlan, 'purpose' | 'impact' | 'changes'>;
 
 export interface Rollback {
   readonly hosts: readonly string[];
@@ -35,7 +36,8 @@ export class RunView {
   readonly #givenUp: GivenUpHosts;
   #assessment: Assessment;
   #start: StartingPoint;
-  #cachedOutline: Outline | null = null;
+  /** The remaining plan was made from an earlier observation than the latest. */
+  #hasKeptPlan = false;
 
   constructor(first: Assessment, steps: StepTracker, outcome: RunOutcome, givenUp: GivenUpHosts) {
     this.#assessment = first;
@@ -80,15 +82,27 @@ export class RunView {
     return new Facts(this.#steps.doneSinceObservation.reduce((state, step) => predict(step, state), this.state));
   }
 
-  /** Adopts a new observation, and plans the remaining steps from it. */
+  /**
+   * Adopts a new observation, and plans the remaining steps from it. An upgrade of 100 agents makes 1,000 observations,
+   * and simulating all remaining restarts after each would take quadratic time. So while agents restart as foreseen,
+   * the plan is kept. It is only an outlook: the planner chooses each batch from the latest observation.
+   */
   replan(latest: Assessment): void {
     // An observation has neither of these. The replacements for dead servers are searched for once, before the run.
     const { replacements } = this.#assessment.observed;
     const stepFailures = this.#givenUp.copyReasons();
     this.#assessment = { ...latest, observed: { ...latest.observed, replacements, stepFailures } };
-    this.#steps.replan(planAssessed(this.#assessment));
-    this.#cachedOutline = null;
-    if (this.#steps.started.length === 0) this.resetStart();
+    const { started, remaining } = this.#steps;
+    const goesWell = started.length > 0 && this.rollback === null && this.#outcome.failures.length === 0;
+    this.#hasKeptPlan = goesWell && restartsAgentAsPlanned(this.state, remaining);
+    this.#steps.replan(this.#hasKeptPlan ? remaining : planAssessed(this.#assessment));
+    if (started.length === 0) this.resetStart();
+  }
+
+  /** A run that is cancelled among its restarts must report the versions and notes of its latest observation. */
+  updateKeptPlan(): void {
+    if (this.#hasKeptPlan) this.#steps.replacePlan(planAssessed(this.#assessment));
+    this.#hasKeptPlan = false;
   }
 
   /** Makes the latest observation the starting point. */
@@ -108,11 +122,5 @@ export class RunView {
   /** The purpose and impact that all of the run's `steps` have at the starting point. */
   computeOutline(steps: readonly PlannedStep[]): Outline {
     return buildPlanOutline(this.#start.facts, this.#start.changes, this.#givenUp.omitHostSteps(steps));
-  }
-
-  /** Like `computeOutline`, but computed once per observation, because progress is reported twice for every step. */
-  cachedOutline(steps: readonly PlannedStep[]): Outline {
-    this.#cachedOutline ??= this.computeOutline(steps);
-    return this.#cachedOutline;
   }
 }

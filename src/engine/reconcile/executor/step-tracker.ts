@@ -4,16 +4,26 @@ import type { StepResult } from '#core/operations/step-result.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import type { PlannedStep } from '#core/plan/planned-step.js';
 
+/** A step has started or ended. One that was set aside is `to-come` again. */
+export interface StepChange {
+  readonly cluster: string;
+  readonly step: PlannedStep;
+  /** The number of the cluster's steps, started or not. */
+  readonly total: number;
+}
+
 /** Tracks the progress of a run's steps. A step moves from the remaining plan to the started steps when it starts. */
 export class StepTracker {
   readonly #started: PlannedStep[] = [];
   readonly #interrupted: PlannedStep[] = [];
+  readonly #onChange: (change: StepChange) => void;
   #remaining: ClusterPlan;
   /** How many steps had started when the cluster was last observed. */
   #observedCount = 0;
 
-  constructor(plan: ClusterPlan) {
+  constructor(plan: ClusterPlan, onChange: (change: StepChange) => void) {
     this.#remaining = plan;
+    this.#onChange = onChange;
   }
 
   /** The steps that are running, done or failed, in the order in which they started. */
@@ -52,25 +62,37 @@ export class StepTracker {
     this.#observedCount = this.#started.length;
   }
 
+  /** Replaces the remaining plan with another one from the same observation. */
+  replacePlan(plan: ClusterPlan): void {
+    this.#remaining = this.#started.slice(this.#observedCount).reduce(withoutStep, plan);
+  }
+
   replaceRemainingNotes(notes: readonly Note[]): void {
     this.#remaining = { ...this.#remaining, notes };
   }
 
   /** Marks a step as running. Returns the entry to pass to `finish`. */
   start(step: PlannedStep): PlannedStep {
-    const planned = this.#remaining.steps.find((each) => isSameStep(each, step));
-    this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
+    this.#remaining = withoutStep(this.#remaining, step);
     const running: PlannedStep = { ...step, state: 'running' };
-    this.#started.push(running);
+    this.#report(running, this.#started.push(running));
     return running;
   }
 
   finish(running: PlannedStep, result: StepResult): void {
-    this.#started[this.#started.lastIndexOf(running)] = { ...running, state: result.ok ? 'done' : 'failed' };
+    const index = this.#started.lastIndexOf(running);
+    this.#started[index] = { ...running, state: result.ok ? 'done' : 'failed' };
+    this.#report(this.#started[index], index + 1);
   }
 
   discard(running: PlannedStep): void {
     this.#started.splice(this.#started.lastIndexOf(running), 1);
+    this.#report({ ...running, state: 'to-come' }, 0);
+  }
+
+  #report(step: PlannedStep, number: number): void {
+    const { cluster, steps } = this.#remaining;
+    this.#onChange({ cluster: cluster.name, step: { ...step, number }, total: this.#started.length + steps.length });
   }
 
   /** Sets aside a step whose outcome is unknown. It counts as done if the next observation no longer calls for it. */
@@ -85,8 +107,14 @@ export class StepTracker {
   }
 }
 
+function withoutStep(plan: ClusterPlan, step: Step): ClusterPlan {
+  const index = plan.steps.findIndex((each) => isSameStep(each, step));
+  return index < 0 ? plan : { ...plan, steps: plan.steps.toSpliced(index, 1) };
+}
+
 /** A step's other fields, such as a member's name, may be predicted in the plan and observed only later. */
 function isSameStep(one: Step, other: Step): boolean {
-  const roleOf = (step: Step): unknown => ('role' in step ? step.role : null);
-  return one.action === other.action && one.host === other.host && roleOf(one) === roleOf(other);
+  return one.host === other.host && one.action === other.action && roleOf(one) === roleOf(other);
 }
+
+const roleOf = (step: Step): unknown => ('role' in step ? step.role : null);

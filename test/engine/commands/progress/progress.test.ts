@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Logger } from '#core/messages/logger.js';
-import type { ClusterPlan } from '#core/plan/plan.js';
 import type { RunReport } from '#core/report/run-report.js';
 import { toFailure } from '#engine/commands/execution/failures.js';
 import { type Activity, Progress, type ProgressView } from '#engine/commands/progress/progress.js';
@@ -16,14 +15,14 @@ function recorder() {
   const write = (line: string) => void lines.push(line);
   return { lines, logger: { group: (name) => name && write(`group: ${name}`), info: write } as unknown as Logger };
 }
-const reportOf = (plan: object, waitsFor: string | null = null) =>
-  ({ plan: { clusters: [plan] }, waitsFor }) as unknown as RunReport;
+const noReport = () => ({}) as RunReport;
+const follow = (progress: Progress) => ({ progress: (_, change) => progress.update(noReport, { change }) });
 
 async function failPromotion(view: ProgressView) {
   const progress = new Progress(view, TIMEOUTS);
   return runOnModel(['SS', 'SS', 'SA', 'AS'], {
     inject: (step) => (step.action === 'start-service' && step.role === 'server' ? 'fail' : undefined),
-    options: { progress: (plan: ClusterPlan) => progress.update(reportOf(plan)) },
+    options: follow(progress),
   });
 }
 
@@ -68,7 +67,7 @@ test.each([40, 80])('the live text breaks between words within %i columns, and e
 test('the wait for the servers is a phase of its own, so the next one does not seem slow', async () => {
   const { lines, logger } = recorder();
   const progress = new Progress(phaseView(logger, PIPE), TIMEOUTS);
-  await runOnModel(['SS', 'SS', 'SA', 'AS'], { options: { progress: (plan) => progress.update(reportOf(plan)) } });
+  await runOnModel(['SS', 'SS', 'SA', 'AS'], { options: follow(progress) });
   expect(lines.join('\n')).toMatch(/n3 left etcd.*\n✔ The servers stayed healthy.*\n✔ Stopped the k3s server on n3/);
 });
 
@@ -78,7 +77,8 @@ describe('during a wait', () => {
   const wait = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1000);
   const drain = { number: 1, action: 'drain', host: 'n4', waits: true, voters: null };
   const start = { number: 2, action: 'start-service', host: 'n4', role: 'server', voters: null };
-  const planWith = (state: string) => ({ cluster: { name: 'k3s' }, steps: [{ ...drain, state }] });
+  const tell = (progress: Progress, step: object, state: string) =>
+    progress.update(noReport, { change: { cluster: 'k3s', step: { ...step, state }, total: 2 } });
 
   test.each([
     ['a pipe', (logger: Logger) => phaseView(logger, PIPE)],
@@ -100,23 +100,35 @@ describe('during a wait', () => {
     const ticks: (Activity | null)[] = [];
     const progress = new Progress({ tick: (activity) => void ticks.push(activity) }, TIMEOUTS);
     await progress.during('Checking the cluster', async () => {
-      progress.update({ ...reportOf(planWith('running'), 'Waiting for 1 runner job.'), waitLimit: 3600 });
+      tell(progress, drain, 'running');
+      progress.update(noReport, { waitsFor: 'Waiting for 1 runner job.', waitLimit: 3600 });
       await wait(180);
       expect(ticks.at(-1)).toEqual({ text: 'Waiting for 1 runner job.', time: '3m of 60m' });
-      progress.update(reportOf(planWith('running'), 'Waiting for Helm.'));
+      progress.update(noReport, { waitsFor: 'Waiting for Helm.' });
       await wait(60);
       expect(ticks.at(-1)).toEqual({ text: 'Waiting for Helm.', time: '4m' });
-      progress.update(reportOf(planWith('done')));
-      progress.update(reportOf({ ...planWith(''), steps: [{ ...start, state: 'running' }] }));
+      tell(progress, drain, 'done');
+      tell(progress, start, 'running');
       await wait(10);
-      progress.update(reportOf({ ...planWith(''), steps: [{ ...start, state: 'done' }] }));
+      tell(progress, start, 'done');
       await wait(3);
       expect(ticks.at(-1)).toEqual({ text: 'Checking the cluster', time: '3s' });
-      progress.update(reportOf(planWith('done'), 'Waiting for n2.'));
+      progress.update(noReport, { waitsFor: 'Waiting for n2.' });
       await wait(12);
       expect(ticks.at(-1)).toEqual({ text: 'Waiting for n2.', time: '12s of 10m' });
     });
     expect(ticks.at(-1)).toBeNull();
+  });
+
+  test('a step that was set aside leaves no line, and is no longer in progress', async () => {
+    const view = { tick: vi.fn(), phaseEnd: vi.fn() };
+    const progress = new Progress(view, TIMEOUTS);
+    await progress.during('Checking the cluster', async () => {
+      for (const state of ['running', 'to-come']) tell(progress, drain, state);
+      await wait(1);
+      expect(view.tick).toHaveBeenLastCalledWith({ text: 'Checking the cluster', time: '1s' });
+    });
+    expect(view.phaseEnd.mock.calls.map(([text]) => text)).toEqual(['Checked k3s']);
   });
 });
 

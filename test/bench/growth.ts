@@ -1,0 +1,110 @@
+// The part of npm run bench that shows how the cost of a run grows with the hosts and the pods. The Action, the CLI and
+// git are real, and the hosts are simulated. Vitest runs this file, because its spies connect them. To run it alone:
+// npx vitest run --config test/vitest.growth.config.ts
+
+import { expect, test, vi } from 'vitest';
+import { observeWorkloads } from '#adapters/kubernetes/pods/workloads.js';
+import { OK } from '#core/operations/step-result.js';
+import { FakeCluster, N1, until } from '../adapters/kubernetes/fake-cluster.js';
+import { putBudget, putPod, READY } from '../adapters/kubernetes/objects.js';
+import { OnGitHub } from '../docs/on-github.js';
+import { unadopted } from '../docs/samples/samples.js';
+import type { Session } from '../docs/session.js';
+import { withContainers } from '../model/containers.js';
+import { ownSeconds } from './own-time.js';
+
+const LIMIT = 12;
+const [OLD, NEW] = ['v1.33.6-k3s1', 'v1.33.7-k3s1'].map((tag) => `    github_runner_cluster_k3s_version: ${tag}\n`);
+
+const range = (length: number): number[] => Array.from({ length }, (_, index) => index + 1);
+
+/** `measure` returns the seconds for one size. The first run only warms up the compiler, which would flatter a ratio. */
+function compare(title: string, size: number, measure: (size: number) => Promise<number>): void {
+  test(title, async () => {
+    await measure(size);
+    const [small, large] = [await measure(size), await measure(size * 10)];
+    const cell = (count: number, seconds: number) => `${count.toLocaleString('en')}: ${seconds.toFixed(2)} s`;
+    console.log(`| ${title} | ${cell(size, small)} | ${cell(size * 10, large)} | ${(large / small).toFixed(1)} |`);
+    expect(large / small, 'The cost of ten times the size').toBeLessThanOrEqual(LIMIT);
+  });
+}
+
+/** Adopted Macs, of which the first three are servers. */
+async function macs(hosts: number): Promise<Session> {
+  const names = range(hosts).map((number) => `    n${number}:\n`);
+  const variables = `    github_runner_cluster_max_servers: 3\n${OLD}`;
+  const inventory = `github_runner_cluster:\n  hosts:\n${names.join('')}  vars:\n${variables}`;
+  const session = await unadopted({ inventory, prefix: 'n', agents: hosts - 3, systemd: false });
+  session.state = withContainers(session.state, ['n1', 'n2', 'n3']);
+  await session.adopt();
+  return session;
+}
+
+function declareUpgrade(session: Session): void {
+  session.edit(`-${OLD}+${NEW}`);
+  session.commit();
+}
+
+/** Deployments of two replicas on different nodes. Every tenth has a budget. A node has 100 pods, as is usual. */
+function withPods(pods: number, nodes = pods / 100): FakeCluster {
+  const cluster = new FakeCluster(3);
+  for (const number of range(nodes).slice(3)) cluster.node(`n${number}`);
+  for (const app of range(pods / 2)) {
+    const metadata = { name: `app${app}`, namespace: 'apps' };
+    const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name: metadata.name, controller: true }];
+    cluster.put('deployments.apps', { metadata, spec: { replicas: 2 }, status: { readyReplicas: 2 } });
+    cluster.put('replicasets.apps', { metadata: { ...metadata, ownerReferences }, spec: { replicas: 2 } });
+    if (app % 10 === 0) putBudget(cluster, metadata.name, 1);
+    for (const replica of [0, 1])
+      putPod(cluster, `app${app}-${replica}`, {
+        spec: { nodeName: `n${1 + ((app + replica) % nodes)}` },
+        status: READY,
+      });
+  }
+  return cluster;
+}
+
+compare('The Action moves the first server, by hosts', 100, async (hosts) => {
+  const session = await macs(hosts);
+  await session.run('move n1 n4');
+  session.commit();
+  const github = await OnGitHub.of(session);
+  return ownSeconds(async () => expect((await github.push()).check.title).toMatch(/^Applied: Promote n4/));
+});
+
+compare('The Action upgrades k3s, by hosts', 10, async (hosts) => {
+  const session = await macs(hosts);
+  declareUpgrade(session);
+  const github = await OnGitHub.of(session);
+  const upgrade = () => github.manual({ mode: 'upgrade' });
+  return ownSeconds(async () => expect((await upgrade()).check.title).toMatch(/^Done: Upgrade/));
+});
+
+compare('`upgrade --dry-run` on 100 hosts, by pods', 1000, async (pods) => {
+  const session = await macs(100);
+  declareUpgrade(session);
+  const cluster = withPods(pods, 100);
+  const workloads = () => observeWorkloads(cluster.kubectlOn(N1), 'app=runner');
+  return ownSeconds(() => session.run('upgrade --dry-run', { workloads }));
+});
+
+compare('A drain and the wait for its workloads, by pods', 1000, async (pods) => {
+  const cluster = withPods(pods);
+  const evicted = range(pods / 2)
+    .flatMap((app) => [0, 1].map((replica) => cluster.get('pods', `app${app}-${replica}`, 'apps')))
+    .filter(({ spec }) => spec.nodeName === 'n4');
+  const execute = (step: object, each?: (second: number) => unknown) =>
+    until(cluster.api().executeStep([N1], { host: 'n4', why: '', ...step }, 'n4', []), each);
+  const replacePods = (second: number) => {
+    if (second === 20) for (const pod of evicted) cluster.put('pods', pod);
+  };
+  vi.useFakeTimers();
+  const seconds = await ownSeconds(async () => {
+    expect(await execute({ action: 'drain', waits: false })).toMatchObject(OK);
+    expect(await execute({ action: 'uncordon', precedesWait: true })).toEqual(OK);
+    expect(await execute({ action: 'await-workloads', ifUnready: 'fails' }, replacePods)).toEqual(OK);
+  });
+  vi.useRealTimers();
+  expect(cluster.progress.at(-1)).toMatch(/^Waiting for Deployment/);
+  return seconds;
+});

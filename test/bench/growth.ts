@@ -8,7 +8,7 @@ import { OK } from '#core/operations/step-result.js';
 import { FakeCluster, N1, until } from '../adapters/kubernetes/fake-cluster.js';
 import { putBudget, putPod, READY } from '../adapters/kubernetes/objects.js';
 import { OnGitHub } from '../docs/on-github.js';
-import { unadopted } from '../docs/samples/samples.js';
+import { adopted, INVENTORY, unadopted } from '../docs/samples/samples.js';
 import type { Session } from '../docs/session.js';
 import { withContainers } from '../model/containers.js';
 import { ownSeconds } from './own-time.js';
@@ -64,13 +64,24 @@ function withPods(pods: number, nodes = pods / 100): FakeCluster {
   return cluster;
 }
 
-compare('The Action moves the first server, by hosts', 100, async (hosts) => {
-  const session = await macs(hosts);
+/** Adopted hosts in k3s-ansible's layout, of which the first three are servers. */
+async function linuxHosts(hosts: number): Promise<Session> {
+  const names = range(hosts).map((number) => `        n${number}:\n`);
+  const groups = [names.slice(0, 3), names.slice(3)];
+  const inventory = INVENTORY.replace(/( +node\d:\n)+/g, () => groups.shift().join(''));
+  return adopted({ inventory, prefix: 'n', agents: hosts - 3 });
+}
+
+async function moveFirstServer(session: Session): Promise<number> {
   await session.run('move n1 n4');
   session.commit();
   const github = await OnGitHub.of(session);
   return ownSeconds(async () => expect((await github.push()).check.title).toMatch(/^Applied: Promote n4/));
-});
+}
+
+compare('The Action moves the first server, by hosts', 100, async (hosts) => moveFirstServer(await linuxHosts(hosts)));
+
+compare('The same on Macs, with a rollout, by hosts', 10, async (hosts) => moveFirstServer(await macs(hosts)));
 
 compare('The Action upgrades k3s, by hosts', 10, async (hosts) => {
   const session = await macs(hosts);

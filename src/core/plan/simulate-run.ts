@@ -3,6 +3,7 @@ import type { Step } from '#core/operations/step.js';
 import { isAboutToAdopt } from '#core/state/adoption.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
+import { memoize } from '#core/state/memoize.js';
 import { type NextSteps, stop } from './host-plan.js';
 import { nextSteps } from './next-steps.js';
 import type { PlannedStep, Voters } from './planned-step.js';
@@ -62,10 +63,10 @@ export function planSteps(start: ClusterState): SimulatedRun {
  * Like `nextSteps`, except that a run which is all or nothing first looks ahead for refusals. Each observation before
  * the first write may show a new one, so the result of an earlier round is not reused.
  */
-export function planRound(state: ClusterState): NextSteps {
+export const planRound = memoize((state: ClusterState): NextSteps => {
   const whole = isAllOrNothing(state) ? planSteps(state) : null;
   return whole?.steps.length === 0 ? stop(whole.refused) : nextSteps(state);
-}
+});
 
 /** Whether a refusal in any later round keeps the run from beginning. */
 function isAllOrNothing(state: ClusterState): boolean {

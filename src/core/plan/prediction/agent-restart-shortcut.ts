@@ -8,6 +8,7 @@ import type { HostFacts } from '#core/state/host-facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { runOf } from '#core/state/run-kind.js';
+import type { NextSteps } from '../host-plan.js';
 import { nextSteps } from '../next-steps.js';
 import type { ClusterPlan } from '../plan.js';
 import { listUnfinishedHosts } from '../restart/maintenance/select-hosts.js';
@@ -67,11 +68,10 @@ export function simulateAgentRestarts(state: ClusterState, next: readonly Step[]
   return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
 }
 
-/** Whether the planner's answer to `state` is the next part of an agent's restart in a plan that changes no role. */
-export function restartsAgentAsPlanned(state: ClusterState, plan: Pick<ClusterPlan, 'steps' | 'refusals'>): boolean {
-  const host = new Facts(state).host(plan.steps[0]?.host ?? '');
+/** Whether the planner's answer is the next part of an agent's restart in a plan that changes no role. */
+export function restartsAgentAsPlanned(facts: Facts, { steps, refused }: NextSteps, plan: ClusterPlan): boolean {
+  const host = facts.host(plan.steps[0]?.host ?? '');
   if (host?.desiredRole !== 'agent' || plan.refusals.length > 0 || plan.steps.some(changesRole)) return false;
-  const { steps, refused } = nextSteps(state);
   const keysOf = (all: readonly Step[]): string => all.slice(0, steps.length).map(confirmationKey).join();
   return refused.length === 0 && areRestartSteps(host, steps) && keysOf(steps) === keysOf(plan.steps);
 }

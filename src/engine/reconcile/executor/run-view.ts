@@ -4,8 +4,10 @@ import type { PlannedStep } from '#core/plan/planned-step.js';
 import { restartsAgentAsPlanned } from '#core/plan/prediction/agent-restart-shortcut.js';
 import { predict } from '#core/plan/prediction/predict-step.js';
 import { withRollback } from '#core/plan/role-change/rollback.js';
+import { planRound } from '#core/plan/simulate-run.js';
 import type { ClusterState, NodeUpgrade } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
+import { memoize } from '#core/state/memoize.js';
 import { runOf } from '#core/state/run-kind.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
 import type { GivenUpHosts } from '../lost-hosts/given-up-hosts.js';
@@ -26,6 +28,11 @@ export interface Rollback {
   readonly hosts: readonly string[];
   readonly upgrade?: NodeUpgrade;
 }
+
+/** One object for each observation, so that the planner answers it once. */
+const stateOf = memoize(
+  ({ input, intent, observed }: Assessment): ClusterState => ({ desired: input.desired, intent, observed }),
+);
 
 /** What a run knows about its cluster: the latest observation and the starting point. It contacts no host. */
 export class RunView {
@@ -57,15 +64,13 @@ export class RunView {
 
   /** The planner's input: the latest observation, with the goal adjusted to a failure or a rollback. */
   get state(): ClusterState {
-    const { input, observed } = this.#assessment;
-    let { intent } = this.#assessment;
+    let state = stateOf(this.#assessment);
     const { failures, failedHosts } = this.#outcome;
     // Whatever broke one node would probably break the next, so a rollout ends at the first failure.
-    if (failures.length > 0) intent = { ...intent, skipsRollout: true, failedHosts };
-    const state = { desired: input.desired, intent, observed };
+    if (failures.length > 0) state = { ...state, intent: { ...state.intent, skipsRollout: true, failedHosts } };
     if (this.rollback === null) return state;
     const { hosts, upgrade } = this.rollback;
-    return upgrade ? { ...state, intent: { ...intent, revertsUpgrade: upgrade } } : withRollback(state, hosts);
+    return upgrade ? { ...state, intent: { ...state.intent, revertsUpgrade: upgrade } } : withRollback(state, hosts);
   }
 
   /** How the executor treats this kind of run. A rollback has a policy of its own. */
@@ -94,7 +99,7 @@ export class RunView {
     this.#assessment = { ...latest, observed: { ...latest.observed, replacements, stepFailures } };
     const { started, remaining } = this.#steps;
     const goesWell = started.length > 0 && this.rollback === null && this.#outcome.failures.length === 0;
-    this.#hasKeptPlan = goesWell && restartsAgentAsPlanned(this.state, remaining);
+    this.#hasKeptPlan = goesWell && restartsAgentAsPlanned(this.facts(), planRound(this.state), remaining);
     this.#steps.replan(this.#hasKeptPlan ? remaining : planAssessed(this.#assessment));
     if (started.length === 0) this.resetStart();
   }

@@ -83,10 +83,10 @@ var ansible_config = __webpack_require__(29708);
 var git_location = __webpack_require__(80972);
 // EXTERNAL MODULE: ./lib/adapters/github/earlier-runs.js
 var earlier_runs = __webpack_require__(86317);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/messages/errors.js
 var errors = __webpack_require__(32789);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/checkout.js
 var checkout = __webpack_require__(79216);
 // EXTERNAL MODULE: ./lib/workstation/environment/github-cli.js
@@ -103,7 +103,7 @@ const LIMIT_SECONDS = 5;
 function listRunsWithGh(repository, logger) {
     let deadline;
     let origin;
-    const listCheckRuns = (0,memoize/* memoizeByText */.F)(async (commit) => {
+    const listCheckRuns = (0,memoize/* memoizeByValue */.Z)(async (commit) => {
         deadline ??= AbortSignal.timeout(LIMIT_SECONDS * 1000);
         origin ??= (0,github_cli/* locateOrigin */.hY)(new checkout/* Checkout */.R((0,external_node_path_.dirname)((0,git_location/* locate */.x)(repository, process.env).at)));
         const path = `repos/${origin.name}/commits/${commit}/check-runs?filter=all&per_page=100`;

@@ -373,6 +373,8 @@ __webpack_require__.d(__webpack_exports__, {
 var lib_github = __webpack_require__(11758);
 // EXTERNAL MODULE: ./lib/adapters/git/refs.js
 var refs = __webpack_require__(17949);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/messages/manual.js
 var manual = __webpack_require__(24604);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
@@ -385,8 +387,6 @@ var drift = __webpack_require__(20198);
 var formats_escape = __webpack_require__(97526);
 // EXTERNAL MODULE: ./lib/core/report/select-findings.js
 var select_findings = __webpack_require__(81091);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
 // EXTERNAL MODULE: ./lib/adapters/github/api-errors.js
 var api_errors = __webpack_require__(12008);
 // EXTERNAL MODULE: ./lib/adapters/github/abandoned-check-run.js
@@ -513,7 +513,7 @@ class CheckRun {
     }
 }
 function createCheckRunReader(github, { owner, repo }) {
-    return (0,memoize/* memoizeByText */.F)((ref) => github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }));
+    return (0,memoize/* memoizeByValue */.Z)((ref) => github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }));
 }
 function toApiOutput(output, annotations = []) {
     return {
@@ -791,7 +791,7 @@ function connectWorkflow(settings, event, logger, signal, onCheckRun) {
             reviews.set(commits[0], review);
             return review;
         },
-        listEarlierRuns: (0,memoize/* memoizeByText */.F)(async (ref) => {
+        listEarlierRuns: (0,memoize/* memoizeByValue */.Z)(async (ref) => {
             try {
                 return (0,earlier_runs/* readEarlierRuns */.bH)(await listCheckRuns(ref), [settings.inventory]);
             }

@@ -1485,6 +1485,9 @@ class InventoryParseError extends _quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .In
 }
 class Budget {
     #remaining = 600_000;
+    get isSpent() {
+        return this.#remaining < 0;
+    }
     spend(tokens, line) {
         this.#remaining -= tokens;
         if (this.#remaining >= 0)

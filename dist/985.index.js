@@ -1008,10 +1008,10 @@ __webpack_require__.d(__webpack_exports__, {
 var dist = __webpack_require__(38815);
 // EXTERNAL MODULE: ./lib/adapters/git/refs.js
 var refs = __webpack_require__(17949);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/inventory/paths.js
 var paths = __webpack_require__(99600);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
 ;// CONCATENATED MODULE: ./lib/adapters/github/push-filter.js
 function passesFilter(push, kind, names) {
     const [selected, ignored] = [push[kind], push[`${kind}-ignore`]].map((list) => list ? [list].flat().map(String) : null);
@@ -1077,7 +1077,7 @@ async function readWorkflows(files, inventory, running) {
         return workflows;
     return workflows.filter(({ inventories }) => inventories.length === 0 || inventories.includes(path));
 }
-const parseOnce = (0,memoize/* memoizeByText */.F)(parseWorkflow);
+const parseOnce = (0,memoize/* memoizeByValue */.Z)(parseWorkflow);
 function parseWorkflow(text) {
     try {
         const { on, jobs: byName = {} } = (0,dist/* parseDocument */.Tp)(text).toJS();
@@ -1444,12 +1444,9 @@ async function publishReport(report, annotate, destinations) {
 async function publishCheckRun(report, { conclusion }, annotate, { checkRun, logger, docs, pullRequest, stateRecords }) {
     const reportKind = command_properties/* COMMANDS */.Lo[report.plan.mode].report;
     const annotations = annotate && reportKind !== 'explanation' ? buildAnnotations(report.plan, report.testMerge) : [];
-    let output = checkRunOutput(report, docs);
-    if (stateRecords !== undefined)
-        output = { ...output, text: stateRecords };
-    if (reportKind === 'proposal' && pullRequest !== undefined)
-        output = { ...output, text: (0,reviewed_plan/* recordPlan */.BJ)(report, pullRequest) };
-    await checkRun?.close({ output, annotations, conclusion });
+    const text = reportKind === 'proposal' && pullRequest !== undefined ? (0,reviewed_plan/* recordPlan */.BJ)(report, pullRequest) : stateRecords;
+    const replaced = text === undefined ? {} : { text };
+    await checkRun?.close({ output: { ...checkRunOutput(report, docs), ...replaced }, annotations, conclusion });
     const url = checkRun?.url ?? null;
     if (url === null && (0,github_logger/* isOnRunner */.qf)())
         annotateLines(logger, annotations);
@@ -1515,6 +1512,8 @@ async function publishSkipped(reason, { logger, docs }) {
     logger.info(text);
 }
 async function writeOutputsAndSummary(markdown, heading, logger, outputs) {
+    if (!(0,github_logger/* isOnRunner */.qf)() && !process.env.GITHUB_OUTPUT && !process.env.GITHUB_STEP_SUMMARY)
+        return;
     const render = (bytes) => `## fleet-role ${heading}\n\n${markdown(bytes - HEADING_BYTES)}\n`;
     const full = render(formats_markdown/* LIMITS */.b1.jobSummary);
     const isTooLarge = (0,github_logger/* isOnRunner */.qf)() && Buffer.byteLength(full) > SUMMARY_OUTPUT_BYTES;
@@ -3620,6 +3619,30 @@ function realSleep(signal) {
 
 /***/ }),
 
+/***/ 94834:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B: () => (/* binding */ memoize),
+/* harmony export */   Z: () => (/* binding */ memoizeByValue)
+/* harmony export */ });
+function memoize(compute) {
+    return cacheIn(new WeakMap(), compute);
+}
+function memoizeByValue(compute) {
+    return cacheIn(new Map(), compute);
+}
+function cacheIn(results, compute) {
+    return (key) => {
+        if (!results.has(key))
+            results.set(key, compute(key));
+        return results.get(key);
+    };
+}
+
+
+/***/ }),
+
 /***/ 13583:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -4735,13 +4758,13 @@ function describeUnknownNodes(names) {
 /* harmony export */   $: () => (/* binding */ findAgentsAhead),
 /* harmony export */   U: () => (/* binding */ findVersionDifferences)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
 /* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37955);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(21809);
 /* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74053);
 /* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
@@ -4777,7 +4800,7 @@ function findVersionDifferences(facts, versions) {
         return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group) };
     });
 }
-const findOldestServerVersion = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values()));
+const findOldestServerVersion = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values()));
 function isAhead(facts, host) {
     const isAgent = host.isUp('agent') && !host.entry.leaving;
     return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
@@ -4844,8 +4867,8 @@ __webpack_require__.d(__webpack_exports__, {
   qs: () => (/* binding */ listRows)
 });
 
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/diagnosis/advice/disruption-warnings.js
 var disruption_warnings = __webpack_require__(13583);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
@@ -10282,15 +10305,15 @@ function findScopes(inventory) {
 /* harmony export */   R: () => (/* binding */ ancestorsOfAll),
 /* harmony export */   u: () => (/* binding */ findRoleGroups)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94834);
 /* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
 /* harmony import */ var _group_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(759);
 
 
-const rankedGroups = new WeakMap();
+
+const rankedGroups = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)(rankRoleGroups);
 function findRoleGroups(inventory, role, scope) {
-    const ranked = rankedGroups.get(inventory) ?? rankRoleGroups(inventory);
-    rankedGroups.set(inventory, ranked);
-    const found = ranked
+    const found = rankedGroups(inventory)
         .filter((name) => name !== scope && (scope === null || inventory.groups.ancestorsOf(name).has(scope)))
         .filter((name) => (0,_group_names_js__WEBPACK_IMPORTED_MODULE_1__/* .parseRoleGroupName */ .UL)(name)?.role === role);
     return found.every((name) => (0,_group_names_js__WEBPACK_IMPORTED_MODULE_1__/* .parseRoleGroupName */ .UL)(name)?.isFirst) ? [] : found;
@@ -13968,10 +13991,11 @@ function parseAnsibleCfg(text) {
 /* harmony export */ });
 /* harmony import */ var ansible_vault__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39138);
 /* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38815);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(94834);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
 /* harmony import */ var _credentials_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55870);
 /* harmony import */ var _inventory_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(65206);
-/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(20049);
+/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(20049);
 /* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(40931);
 /* harmony import */ var _sops_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(37513);
 /* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19809);
@@ -13986,8 +14010,10 @@ function parseAnsibleCfg(text) {
 
 
 
+
 const NO_SOPS = () => ({ failure: 'sops is not available. Store the value unencrypted' });
 const MAX_TOTAL_BYTES = 4 * 1024 * 1024;
+const decrypterFor = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoizeByValue */ .Z)((password) => (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoizeByValue */ .Z)((envelope) => new ansible_vault__WEBPACK_IMPORTED_MODULE_0__/* .Vault */ .nq({ password }).decryptSync(envelope, undefined) ?? ''));
 class CommitReader {
     locked = new Map();
     secrets = new Set();
@@ -14001,6 +14027,7 @@ class CommitReader {
     #lines = new Map();
     #budget = new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .Budget */ .__();
     #bytes = 0;
+    #exhausted = null;
     constructor(files, password, paths = [...files.keys()], sops = NO_SOPS) {
         this.#sops = sops;
         this.#files = files;
@@ -14008,6 +14035,8 @@ class CommitReader {
         this.paths = paths;
     }
     read(path, read) {
+        if (this.#exhausted !== null)
+            return this.#exhausted;
         try {
             const bytes = this.#files.get(path);
             if (bytes === undefined)
@@ -14026,7 +14055,10 @@ class CommitReader {
                 : error;
             if (!(known instanceof _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp))
                 throw error;
-            return this.problemIn(path, known);
+            const problem = this.problemIn(path, known);
+            if (this.#bytes > MAX_TOTAL_BYTES || this.#budget.isSpent)
+                this.#exhausted = problem;
+            return problem;
         }
     }
     problemIn(path, { code, line, wording }) {
@@ -14044,7 +14076,7 @@ class CommitReader {
     #mayBeCredential(quotation, path, line) {
         if ((0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialIn */ .Lq)(quotation) !== '')
             return true;
-        const lines = this.#lines.get(path) ?? (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(new TextDecoder().decode(this.#files.get(path))).split('\n');
+        const lines = this.#lines.get(path) ?? (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_10__/* .withLineFeeds */ .g)(new TextDecoder().decode(this.#files.get(path))).split('\n');
         this.#lines.set(path, lines);
         const credential = (0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialIn */ .Lq)(lines.slice(Math.max((line ?? 0) - 2, 0), line ?? 0).join('\n'));
         const words = quotation.match(/[\p{L}\p{N}]+/gu) ?? [''];
@@ -14106,7 +14138,7 @@ class CommitReader {
     }
     decryptedFile(path, envelope) {
         this.#decrypted.set(path, 'vault');
-        return (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(this.#open(envelope));
+        return (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_10__/* .withLineFeeds */ .g)(this.#open(envelope));
     }
     #open(envelope) {
         if (this.#password === null) {
@@ -14114,7 +14146,7 @@ class CommitReader {
             throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('vault-locked', message, null);
         }
         try {
-            return new ansible_vault__WEBPACK_IMPORTED_MODULE_0__/* .Vault */ .nq({ password: this.#password }).decryptSync(envelope, undefined) ?? '';
+            return decrypterFor(this.#password)(envelope);
         }
         catch {
             throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('vault-locked', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`cannot be decrypted. Check the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}`), null);
@@ -14154,7 +14186,7 @@ const FORBIDDEN_PATTERNS = [
 function decodeText(bytes) {
     let text;
     try {
-        text = (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+        text = (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_10__/* .withLineFeeds */ .g)(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
     }
     catch {
         throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', 'the file is not valid UTF-8. Save it as UTF-8', null);
@@ -15479,6 +15511,8 @@ __webpack_require__.d(__webpack_exports__, {
   XZ: () => (/* binding */ resolveTemplate)
 });
 
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 ;// CONCATENATED MODULE: ./lib/core/inventory/filters.js
 const CONVERSIONS = new Map(Object.entries({
     string: toText,
@@ -15506,6 +15540,7 @@ var quoting = __webpack_require__(40931);
 // EXTERNAL MODULE: ./lib/core/inventory/value.js
 var value = __webpack_require__(19809);
 ;// CONCATENATED MODULE: ./lib/core/inventory/templates.js
+
 
 
 
@@ -15558,13 +15593,20 @@ function requireDefined(result) {
     return result;
 }
 const TOKEN = /\s*(?:(?<name>[A-Za-z_]\w*)|(?<number>-?\d+)|'(?<singleQuoted>(?:[^'\\]|\\.)*)'|"(?<doubleQuoted>(?:[^"\\]|\\.)*)"|(?<symbol>[[\]().|,{}+~]))/y;
+const tokensOf = (0,memoize/* memoizeByValue */.Z)((text) => (0,memoize/* memoizeByValue */.Z)((position) => {
+    TOKEN.lastIndex = position;
+    const match = TOKEN.exec(text);
+    return match === null ? null : { ...match.groups, length: match[0].length };
+}));
 class Expression {
     #text;
     #host;
     #scope;
+    #tokenAt;
     #position = 0;
     constructor(text, host, scope) {
         this.#text = text.trim();
+        this.#tokenAt = tokensOf(this.#text);
         this.#host = host;
         this.#scope = scope;
     }
@@ -15578,9 +15620,7 @@ class Expression {
         return new Unresolved((0,quoting/* quoting */.yu) `uses ${(0,value/* show */.WU)(this.#text.slice(this.#position).trim())}, which only Ansible can evaluate`);
     }
     #peek() {
-        TOKEN.lastIndex = this.#position;
-        const match = TOKEN.exec(this.#text);
-        return match === null ? null : { ...match.groups, length: match[0].length };
+        return this.#tokenAt(this.#position);
     }
     #accept(text) {
         const token = this.#peek();
@@ -16538,8 +16578,8 @@ var plan_plan = __webpack_require__(47863);
 var api = __webpack_require__(52177);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(22672);
-// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js + 2 modules
-var simulate_run = __webpack_require__(87979);
+// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js
+var simulate_run = __webpack_require__(33185);
 ;// CONCATENATED MODULE: ./lib/core/plan/apply-and-upgrade.js
 
 
@@ -17484,14 +17524,14 @@ function ensureRoleFile(host, role) {
     return host.current?.roleFile === role ? [] : [(0,host_plan/* step */.PM)(host, { action: 'write-role', role })];
 }
 
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/diagnosis/views/status.js
 var views_status = __webpack_require__(63080);
 // EXTERNAL MODULE: ./lib/core/operations/advice.js + 1 modules
 var operations_advice = __webpack_require__(85881);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
 var absence = __webpack_require__(8345);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
 ;// CONCATENATED MODULE: ./lib/core/plan/rules/added-agents.js
 
 
@@ -19466,8 +19506,8 @@ function serverRenameRefusals(state) {
     return facts.hosts.flatMap((host) => (0,host_blockers/* renameBlocker */.df)(facts, host) ?? []);
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js + 2 modules
-var simulate_run = __webpack_require__(87979);
+// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js
+var simulate_run = __webpack_require__(33185);
 ;// CONCATENATED MODULE: ./lib/core/plan/make-plan.js
 
 
@@ -19647,8 +19687,8 @@ var plan = __webpack_require__(47863);
 var unfinished = __webpack_require__(99717);
 // EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
 var blockers = __webpack_require__(80596);
-// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js + 2 modules
-var simulate_run = __webpack_require__(87979);
+// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js
+var simulate_run = __webpack_require__(33185);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/outline/observed-changes.js + 1 modules
@@ -19775,22 +19815,23 @@ function asPlainApply({ desired, observed, intent }) {
 }
 const SETTING_UPDATES = ['write-join-url', 'write-tls-sans', 'write-identity'];
 function planNextApply(input, state, isLocked = false) {
-    const { scope, end } = forecast(state);
+    const { scope, simulated } = forecast(state);
     const { facts, steps, refusals } = scope;
     const situation = findBlockingSituation(scope) ?? findInvalidEdit(input, facts) ?? findChangeSituation(input, scope, isLocked);
     const isRefusedAtOnce = steps.length === 0 && refusals.length > 0;
     const isClusterBlocked = isRefusedAtOnce && ((0,unfinished/* checkRecoveries */.O4)(facts).length > 0 || (0,blockers/* clusterBlockers */.Sd)(facts).length > 0);
-    return { situation, steps, refusals, isClusterBlocked, end: new state_facts/* Facts */.A(end) };
+    return { situation, steps, refusals, isClusterBlocked, end: new state_facts/* Facts */.A(simulated.end), simulated };
 }
 function forecast(state) {
-    const { steps, refused, end } = (0,simulate_run/* planSteps */.Dv)(state);
+    const simulated = (0,simulate_run/* planSteps */.Dv)(state);
+    const { steps, refused } = simulated;
     const whole = new scope/* Scope */.HG(state, { steps, refusals: refused });
     const isBlocked = (0,cluster/* checkMembership */.p1)(whole).some(({ status }) => status === 'failure');
     const repaired = whole.hostsAllowedToRepair;
     const taken = steps.filter(({ host }) => !isBlocked || repaired.includes(host));
     const changedHosts = new Set(taken.filter(({ action }) => !SETTING_UPDATES.includes(action)).map(({ host }) => host));
     const refusals = refused.filter(({ causedBy, hosts }) => !changedHosts.has(causedBy ?? hosts[0] ?? ''));
-    return { scope: new scope/* Scope */.HG(state, { steps: taken, refusals }), end };
+    return { scope: new scope/* Scope */.HG(state, { steps: taken, refusals }), simulated };
 }
 function withFixesOfRefusedApply(state, refusals) {
     const advisesApply = (refusal) => findHostsLeftToApply(state, refusal) !== null;
@@ -19924,7 +19965,7 @@ function findChangeSituation(input, scope, isLocked) {
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
 /* harmony import */ var _outline_impact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86158);
-/* harmony import */ var _simulate_run_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87979);
+/* harmony import */ var _simulate_run_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33185);
 /* harmony import */ var _plan_next_apply_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92278);
 
 
@@ -19933,24 +19974,23 @@ function findChangeSituation(input, scope, isLocked) {
 
 
 
-function listPossibleRestarts(current) {
+function listPossibleRestarts(current, simulated) {
     const { cluster } = current.desired;
     if (!cluster.valid || cluster.isEnabled !== true)
         return [];
-    const plain = (0,_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_5__/* .asPlainApply */ .nH)(current);
-    const facts = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({
-        ...plain,
-        intent: { ...plain.intent, skipsRollout: current.intent.skipsRollout === true },
-    });
-    const { steps } = (0,_simulate_run_js__WEBPACK_IMPORTED_MODULE_4__/* .planSteps */ .Dv)(facts.state);
+    const facts = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A((0,_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_5__/* .asPlainApply */ .nH)(current));
+    const { steps, end } = simulated ?? (0,_simulate_run_js__WEBPACK_IMPORTED_MODULE_4__/* .planSteps */ .Dv)(facts.state);
     if (!facts.members.isApiUp)
         return steps.length > 0 ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(cluster.hosts) : [];
-    const { restarted, stopped, started } = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_3__/* .computeImpact */ .cT)(facts, steps);
+    const atEnd = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ ...end, intent: { ...end.intent, skipsRollout: current.intent.skipsRollout === true } });
+    const outdated = atEnd.hosts.filter(({ pendingActivation }) => pendingActivation !== null);
+    const impact = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_3__/* .computeImpact */ .cT)(facts, steps);
+    const restarted = new Set([...impact.restarted, ...(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(outdated)]);
     const mayRestart = (host) => {
         const runsOtherRole = host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
-        if (runsOtherRole || restarted.includes(host.name) || stopped.includes(host.name))
+        if (runsOtherRole || restarted.has(host.name) || impact.stopped.includes(host.name))
             return true;
-        return (0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(cluster) && mayBeUpgraded(facts, host, restarted.length + started.length > 0);
+        return (0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(cluster) && mayBeUpgraded(facts, host, restarted.size + impact.started.length > 0);
     };
     return (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
 }
@@ -21478,6 +21518,180 @@ function emptyPlan(cluster) {
 
 /***/ }),
 
+/***/ 33872:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  Q: () => (/* binding */ restartsAgentAsPlanned),
+  a: () => (/* binding */ simulateAgentRestarts)
+});
+
+// EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
+var end_state = __webpack_require__(70205);
+// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
+var step_properties = __webpack_require__(55538);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
+// EXTERNAL MODULE: ./lib/core/state/desired.js
+var state_desired = __webpack_require__(6811);
+// EXTERNAL MODULE: ./lib/core/state/observed/known.js
+var known = __webpack_require__(19209);
+;// CONCATENATED MODULE: ./lib/core/state/cluster-subset.js
+
+
+
+function buildSubset(whole, hosts, servers) {
+    const { desired, observed, intent } = whole.state;
+    const names = hosts.map(({ name }) => name);
+    const observations = new Map();
+    for (const { name, observation } of hosts)
+        if (observation !== null)
+            observations.set(name, observation);
+    const nodes = new Map(nodesWithoutHost(whole));
+    for (const { host, node } of hosts)
+        if (node !== null)
+            nodes.set(host.nodeName ?? '', node);
+    const done = hosts.flatMap(({ doneSteps }) => doneSteps);
+    return {
+        intent,
+        desired: { ...desired, hosts: (0,state_desired/* hostsNamed */.p2)(desired.hosts, names) },
+        observed: {
+            ...observed,
+            hosts: observations,
+            servers: withNodes(servers, nodes),
+            done,
+            nodeMapping: whole.nodeMapping,
+        },
+    };
+}
+function mergeSubsets({ state, members }, subsets) {
+    const { observed } = state;
+    const hosts = new Map([...observed.hosts, ...subsets.flatMap((each) => [...each.state.observed.hosts])]);
+    const nodes = new Map([...(members.nodes ?? []), ...subsets.flatMap((each) => [...(each.members.nodes ?? [])])]);
+    const latest = subsets.at(-1)?.state.observed ?? observed;
+    return { ...latest, hosts, servers: withNodes(latest.servers, nodes), done: observed.done };
+}
+const nodesWithoutHost = (0,memoize/* memoize */.B)(({ hosts, members }) => {
+    const names = new Set(hosts.map(({ host }) => host.nodeName));
+    return [...(members.nodes ?? [])].filter(([name]) => !names.has(name));
+});
+function withNodes(servers, nodes) {
+    return new Map([...servers].map(([name, each]) => [name, each.nodes.kind === 'known' ? { ...each, nodes: (0,known/* known */.eO)(nodes) } : each]));
+}
+
+// EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
+var facts = __webpack_require__(82032);
+// EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
+var absence = __webpack_require__(8345);
+// EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
+var maintenance_progress = __webpack_require__(22872);
+// EXTERNAL MODULE: ./lib/core/state/run-kind.js
+var run_kind = __webpack_require__(46463);
+// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
+var next_steps = __webpack_require__(46284);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
+var select_hosts = __webpack_require__(42145);
+// EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
+var node_restart = __webpack_require__(23605);
+// EXTERNAL MODULE: ./lib/core/plan/role-change/taints.js
+var taints = __webpack_require__(24994);
+// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
+var host_blockers = __webpack_require__(15977);
+// EXTERNAL MODULE: ./lib/core/plan/prediction/predict-step.js + 1 modules
+var predict_step = __webpack_require__(82852);
+;// CONCATENATED MODULE: ./lib/core/plan/prediction/agent-restart-shortcut.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+const MAX_ROUNDS_PER_RESTART = 20;
+function simulateAgentRestarts(state, next) {
+    const whole = new facts/* Facts */.A(state);
+    const first = whole.host(next[0]?.host ?? '');
+    if (first === undefined || !areRestartSteps(first, next) || !isIndependentAgent(whole, first))
+        return null;
+    const queue = listHostsAwaitingRestart(whole).filter((host) => host.isInService && isIndependentAgent(whole, host));
+    if (queue[0] !== first)
+        return null;
+    const alwaysIncluded = whole.hosts.filter((host) => !isIndependentAgent(whole, host));
+    const restarts = [];
+    let agent = first;
+    let { servers } = state.observed;
+    for (const successor of queue.slice(1)) {
+        const subset = buildSubset(whole, [...alwaysIncluded, agent, successor], servers);
+        const restart = simulateRestart(subset, agent, successor);
+        if (restart === null)
+            break;
+        restarts.push(restart);
+        agent = successor;
+        servers = restart.end.observed.servers;
+    }
+    if (restarts.length === 0)
+        return null;
+    const steps = restarts.flatMap((restart) => restart.steps);
+    const subsets = restarts.map(({ end }) => new facts/* Facts */.A(end));
+    const done = [...state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
+    return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
+}
+function restartsAgentAsPlanned(facts, { steps, refused }, plan) {
+    const host = facts.host(plan.steps[0]?.host ?? '');
+    if (host?.desiredRole !== 'agent' || plan.refusals.length > 0 || plan.steps.some(step_properties/* changesRole */.yH))
+        return false;
+    const keysOf = (all) => all.slice(0, steps.length).map(step_properties/* confirmationKey */.bK).join();
+    return refused.length === 0 && areRestartSteps(host, steps) && keysOf(steps) === keysOf(plan.steps);
+}
+function simulateRestart(start, agent, successor) {
+    const steps = [];
+    let state = start;
+    for (let round = 0; round < MAX_ROUNDS_PER_RESTART; round++) {
+        const next = (0,next_steps/* nextSteps */.Z)(state).steps;
+        if (!areRestartSteps(agent, next)) {
+            const hasMovedOn = round > 0 && areRestartSteps(successor, next);
+            return hasMovedOn ? { steps, end: state } : null;
+        }
+        for (const step of next)
+            state = (0,predict_step/* predict */.K)(step, state);
+        steps.push(...next);
+    }
+    return null;
+}
+function areRestartSteps({ name }, steps) {
+    const belongsToRestart = (step) => step.action === 'record-maintenance' || !(0,step_properties/* isPrerequisite */.Tk)(step);
+    return steps.length > 0 && steps.every((step) => step.host === name && belongsToRestart(step));
+}
+function listHostsAwaitingRestart(facts) {
+    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
+    if (kind === 'apply')
+        return facts.hosts.filter((host) => host.pendingActivation !== null);
+    const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
+    return kind === 'maintenance' && record !== null ? (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record) : [];
+}
+function isIndependentAgent(facts, host) {
+    if (host.desiredRole !== 'agent' || (0,taints/* isMovedByEdit */.PB)(host))
+        return false;
+    if ((0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === host.name)
+        return false;
+    if ((0,absence/* isDeferred */.uF)(facts, host))
+        return true;
+    if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || (0,node_restart/* awaitsWorkloads */.EX)(facts, host))
+        return false;
+    return (0,end_state/* findUnmetEndState */.JJ)(facts, host) === null && (0,host_blockers/* hostBlocker */.vy)(facts, host) === null;
+}
+
+
+/***/ }),
+
 /***/ 52177:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -21562,7 +21776,8 @@ function newMember(host, state) {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  K: () => (/* binding */ predict)
+  K: () => (/* binding */ predict),
+  m: () => (/* binding */ predictTogether)
 });
 
 // EXTERNAL MODULE: ./lib/core/messages/errors.js
@@ -21736,17 +21951,23 @@ function newContainerSettings({ host, current }, role, joinUrl = current?.joinUr
 
 
 function predict(step, state) {
+    return predictTogether([step], state);
+}
+function predictTogether(steps, state) {
     const facts = new state_facts/* Facts */.A(state);
-    const { observed } = facts.state;
-    const host = facts.host(step.host);
-    const done = [...observed.done, { action: step.action, host: step.host }];
-    if (host === undefined)
-        return { ...state, observed: { ...observed, done } };
-    const { onHost, ...onCluster } = predictEffect(facts, host, step);
-    const hosts = new Map(observed.hosts);
-    if (host.current !== null)
-        hosts.set(step.host, { ...host.current, ...onHost });
-    return { ...state, observed: { ...observed, ...onCluster, hosts, done, nodeMapping: facts.nodeMapping } };
+    const hosts = new Map(facts.state.observed.hosts);
+    const done = [...facts.state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
+    const observed = { ...facts.state.observed, hosts, done, nodeMapping: facts.nodeMapping };
+    for (const step of steps) {
+        const host = facts.host(step.host);
+        if (host === undefined)
+            continue;
+        const { onHost, ...onCluster } = predictEffect(facts, host, step);
+        if (host.current !== null)
+            hosts.set(step.host, { ...host.current, ...onHost });
+        Object.assign(observed, onCluster);
+    }
+    return { ...state, observed };
 }
 function predictEffect(facts, host, step) {
     const onNode = (change) => ({ servers: (0,api/* changeNode */.$3)(facts, host, change) });
@@ -24334,9 +24555,9 @@ function unstartedReleaseNote(facts, host) {
 /* harmony export */   lj: () => (/* binding */ replacesRestart),
 /* harmony export */   mf: () => (/* binding */ renewsRecord)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94834);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66619);
-/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(21809);
 /* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32491);
 
@@ -24344,7 +24565,7 @@ function unstartedReleaseNote(facts, host) {
 
 
 
-const targetOfCluster = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)(({ hosts }) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(hosts));
+const targetOfCluster = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)(({ hosts }) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(hosts));
 function findTarget({ state }, { mode, host }) {
     if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades)
         return null;
@@ -24693,11 +24914,11 @@ function halt(facts, halts) {
 /* harmony export */   z4: () => (/* binding */ isLeftForLater),
 /* harmony export */   zK: () => (/* binding */ listUnfinishedHosts)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50264);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8345);
 /* harmony import */ var _core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32541);
-/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(21809);
 /* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2351);
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
@@ -24735,7 +24956,7 @@ function needsUpgrade(host, { mode, host: named }) {
     const isVersionInDoubt = host.name === named && host.keepsExiting;
     return _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && (isVersionInDoubt || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(host));
 }
-const declaredRoles = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
+const declaredRoles = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
 function listPendingNames({ state }, { pending }) {
     const roles = declaredRoles(state.desired.cluster);
     return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__/* .ROLES */ .gg.flatMap((role) => pending.filter((name) => roles.get(name) === role));
@@ -25020,6 +25241,7 @@ function checkCommandDeadline(facts) {
 /* harmony export */   dT: () => (/* binding */ checkBeforeRestart),
 /* harmony export */   tt: () => (/* binding */ refuseVersion)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(94834);
 /* harmony import */ var _core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38668);
 /* harmony import */ var _core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(70205);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(3126);
@@ -25029,7 +25251,6 @@ function checkCommandDeadline(facts) {
 /* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35566);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63412);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(21809);
 /* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(71623);
 /* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(53412);
@@ -25061,12 +25282,12 @@ function checkCommandDeadline(facts) {
 function refuse(code, { name }, message, remedy = _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE) {
     return [{ code, message, hosts: [name], remedy }];
 }
-const listHostsOutOfService = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
+const listHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
     if (host.isCordonedByUs)
         return true;
     return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
 }));
-const checkHostsOutOfService = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
+const checkHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
 function checkBeforeRestart(facts, host) {
     const outOfService = listHostsOutOfService(facts);
     const others = outOfService.filter((other) => other !== host);
@@ -25353,8 +25574,8 @@ function adviseEligibility({ host, entry }) {
 /* harmony export */   m: () => (/* binding */ roleFlags),
 /* harmony export */   o: () => (/* binding */ asStepFlags)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53268);
-/* harmony import */ var _core_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(21809);
 /* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56120);
 
 
@@ -25364,7 +25585,7 @@ const ADDRESS = /^(?:node-(?:external-)?ip|node-(?:in|ex)ternal-dns|bind-address
 const isNodeFlag = ({ flag, value }) => flag === _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .ANY_FLAG */ .A9 || (_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .NODE_FLAGS */ .FU.has(flag) && !(0,_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_1__/* .hasRoleKey */ .G$)(value));
 const flagsOf = (host, role) => host.provisioning.settingsAs(role).flags.filter(isNodeFlag);
 const isAddress = ({ flag, value }) => ADDRESS.test(flag) && !['0.0.0.0', '::'].includes(value);
-const roleWideFlags = (0,_core_state_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)((hosts) => {
+const roleWideFlags = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)((hosts) => {
     const of = (role) => {
         const lists = hosts.flatMap((host) => (host.role === role ? [host.provisioning.settingsAs(role).inherited] : []));
         return (lists[0] ?? []).filter((each) => isNodeFlag(each) && lists.every((list) => (0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .hasFlag */ .Lt)(list, each)));
@@ -26444,179 +26665,24 @@ const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscal
 
 /***/ }),
 
-/***/ 87979:
+/***/ 33185:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Dv: () => (/* binding */ planSteps),
+/* harmony export */   On: () => (/* binding */ restoresApi),
+/* harmony export */   RI: () => (/* binding */ simulateStep),
+/* harmony export */   uB: () => (/* binding */ planRound)
+/* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(94834);
+/* harmony import */ var _core_state_adoption_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67457);
+/* harmony import */ var _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82032);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72625);
+/* harmony import */ var _next_steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(46284);
+/* harmony import */ var _prediction_agent_restart_shortcut_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33872);
+/* harmony import */ var _prediction_predict_step_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82852);
+/* harmony import */ var _recovery_rewind_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23700);
 
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  uB: () => (/* binding */ planRound),
-  Dv: () => (/* binding */ planSteps),
-  On: () => (/* binding */ restoresApi),
-  RI: () => (/* binding */ simulateStep)
-});
-
-// EXTERNAL MODULE: ./lib/core/state/adoption.js
-var adoption = __webpack_require__(67457);
-// EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
-var state_facts = __webpack_require__(82032);
-// EXTERNAL MODULE: ./lib/core/plan/host-plan.js
-var host_plan = __webpack_require__(72625);
-// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
-var next_steps = __webpack_require__(46284);
-// EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
-var end_state = __webpack_require__(70205);
-// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
-var step_properties = __webpack_require__(55538);
-// EXTERNAL MODULE: ./lib/core/state/desired.js
-var state_desired = __webpack_require__(6811);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
-// EXTERNAL MODULE: ./lib/core/state/observed/known.js
-var known = __webpack_require__(19209);
-;// CONCATENATED MODULE: ./lib/core/state/cluster-subset.js
-
-
-
-function buildSubset(whole, hosts, servers) {
-    const { desired, observed, intent } = whole.state;
-    const names = hosts.map(({ name }) => name);
-    const observations = new Map();
-    for (const { name, observation } of hosts)
-        if (observation !== null)
-            observations.set(name, observation);
-    const nodes = new Map(nodesWithoutHost(whole));
-    for (const { host, node } of hosts)
-        if (node !== null)
-            nodes.set(host.nodeName ?? '', node);
-    const done = hosts.flatMap(({ doneSteps }) => doneSteps);
-    return {
-        intent,
-        desired: { ...desired, hosts: (0,state_desired/* hostsNamed */.p2)(desired.hosts, names) },
-        observed: {
-            ...observed,
-            hosts: observations,
-            servers: withNodes(servers, nodes),
-            done,
-            nodeMapping: whole.nodeMapping,
-        },
-    };
-}
-function mergeSubsets({ state, members }, subsets) {
-    const { observed } = state;
-    const hosts = new Map([...observed.hosts, ...subsets.flatMap((each) => [...each.state.observed.hosts])]);
-    const nodes = new Map([...(members.nodes ?? []), ...subsets.flatMap((each) => [...(each.members.nodes ?? [])])]);
-    const latest = subsets.at(-1)?.state.observed ?? observed;
-    return { ...latest, hosts, servers: withNodes(latest.servers, nodes), done: observed.done };
-}
-const nodesWithoutHost = (0,memoize/* memoize */.B)(({ hosts, members }) => {
-    const names = new Set(hosts.map(({ host }) => host.nodeName));
-    return [...(members.nodes ?? [])].filter(([name]) => !names.has(name));
-});
-function withNodes(servers, nodes) {
-    return new Map([...servers].map(([name, each]) => [name, each.nodes.kind === 'known' ? { ...each, nodes: (0,known/* known */.eO)(nodes) } : each]));
-}
-
-// EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
-var absence = __webpack_require__(8345);
-// EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
-var maintenance_progress = __webpack_require__(22872);
-// EXTERNAL MODULE: ./lib/core/state/run-kind.js
-var run_kind = __webpack_require__(46463);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
-var select_hosts = __webpack_require__(42145);
-// EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
-var node_restart = __webpack_require__(23605);
-// EXTERNAL MODULE: ./lib/core/plan/role-change/taints.js
-var taints = __webpack_require__(24994);
-// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
-var host_blockers = __webpack_require__(15977);
-// EXTERNAL MODULE: ./lib/core/plan/prediction/predict-step.js + 1 modules
-var predict_step = __webpack_require__(82852);
-;// CONCATENATED MODULE: ./lib/core/plan/prediction/agent-restart-shortcut.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-const MAX_ROUNDS_PER_RESTART = 20;
-function simulateAgentRestarts(state, next) {
-    const whole = new state_facts/* Facts */.A(state);
-    const first = whole.host(next[0]?.host ?? '');
-    if (first === undefined || !areRestartSteps(first, next) || !isIndependentAgent(whole, first))
-        return null;
-    const queue = listHostsAwaitingRestart(whole).filter((host) => host.isInService && isIndependentAgent(whole, host));
-    if (queue[0] !== first)
-        return null;
-    const alwaysIncluded = whole.hosts.filter((host) => !isIndependentAgent(whole, host));
-    const restarts = [];
-    let agent = first;
-    let { servers } = state.observed;
-    for (const successor of queue.slice(1)) {
-        const subset = buildSubset(whole, [...alwaysIncluded, agent, successor], servers);
-        const restart = simulateRestart(subset, agent, successor);
-        if (restart === null)
-            break;
-        restarts.push(restart);
-        agent = successor;
-        servers = restart.end.observed.servers;
-    }
-    if (restarts.length === 0)
-        return null;
-    const steps = restarts.flatMap((restart) => restart.steps);
-    const subsets = restarts.map(({ end }) => new state_facts/* Facts */.A(end));
-    const done = [...state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
-    return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
-}
-function simulateRestart(start, agent, successor) {
-    const steps = [];
-    let state = start;
-    for (let round = 0; round < MAX_ROUNDS_PER_RESTART; round++) {
-        const next = (0,next_steps/* nextSteps */.Z)(state).steps;
-        if (!areRestartSteps(agent, next)) {
-            const hasMovedOn = round > 0 && areRestartSteps(successor, next);
-            return hasMovedOn ? { steps, end: state } : null;
-        }
-        for (const step of next)
-            state = (0,predict_step/* predict */.K)(step, state);
-        steps.push(...next);
-    }
-    return null;
-}
-function areRestartSteps({ name }, steps) {
-    const belongsToRestart = (step) => step.action === 'record-maintenance' || !(0,step_properties/* isPrerequisite */.Tk)(step);
-    return steps.length > 0 && steps.every((step) => step.host === name && belongsToRestart(step));
-}
-function listHostsAwaitingRestart(facts) {
-    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
-    if (kind === 'apply')
-        return facts.hosts.filter((host) => host.pendingActivation !== null);
-    const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
-    return kind === 'maintenance' && record !== null ? (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record) : [];
-}
-function isIndependentAgent(facts, host) {
-    if (host.desiredRole !== 'agent' || (0,taints/* isMovedByEdit */.PB)(host))
-        return false;
-    if ((0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === host.name)
-        return false;
-    if ((0,absence/* isDeferred */.uF)(facts, host))
-        return true;
-    if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || (0,node_restart/* awaitsWorkloads */.EX)(facts, host))
-        return false;
-    return (0,end_state/* findUnmetEndState */.JJ)(facts, host) === null && (0,host_blockers/* hostBlocker */.vy)(facts, host) === null;
-}
-
-// EXTERNAL MODULE: ./lib/core/plan/recovery/rewind.js
-var rewind = __webpack_require__(23700);
-;// CONCATENATED MODULE: ./lib/core/plan/simulate-run.js
 
 
 
@@ -26628,10 +26694,11 @@ const MAX_STEPS_PER_HOST = 60;
 function planSteps(start) {
     const steps = [];
     let state = start;
-    let next = (0,next_steps/* nextSteps */.Z)(state);
+    let next = (0,_next_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .nextSteps */ .Z)(state);
     let heldBack = isAllOrNothing(state) ? { steps: [...steps], end: state } : null;
     while (next.steps.length > 0) {
-        const simulated = simulateAgentsQuickly(next.steps, state) ?? simulateRound(next.steps, state);
+        const restarts = (0,_prediction_agent_restart_shortcut_js__WEBPACK_IMPORTED_MODULE_4__/* .simulateAgentRestarts */ .a)(state, next.steps);
+        const simulated = restarts === null ? simulateRound(next.steps, state) : withSameVoters(state, restarts);
         for (const { step, voters } of simulated.steps) {
             steps.push({ ...step, number: steps.length + 1, voters, state: 'to-come' });
         }
@@ -26641,19 +26708,19 @@ function planSteps(start) {
             heldBack = { steps: [...steps], end: simulated.end };
         state = simulated.end;
         throwIfEndless(steps, state);
-        next = (0,next_steps/* nextSteps */.Z)(state);
+        next = (0,_next_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .nextSteps */ .Z)(state);
     }
     if (heldBack !== null && next.refused.length > 0)
         return { ...heldBack, refused: next.refused };
     return { steps, refused: next.refused, end: state };
 }
-function planRound(state) {
+const planRound = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)((state) => {
     const whole = isAllOrNothing(state) ? planSteps(state) : null;
-    return whole?.steps.length === 0 ? (0,host_plan/* stop */.ds)(whole.refused) : (0,next_steps/* nextSteps */.Z)(state);
-}
+    return whole?.steps.length === 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(whole.refused) : (0,_next_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .nextSteps */ .Z)(state);
+});
 function isAllOrNothing(state) {
-    const facts = new state_facts/* Facts */.A(state);
-    return (0,adoption/* isAboutToAdopt */.xP)(facts) || ((0,rewind/* isAboutToRewind */.oR)(facts) && state.observed.done.length === 0);
+    const facts = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A(state);
+    return (0,_core_state_adoption_js__WEBPACK_IMPORTED_MODULE_0__/* .isAboutToAdopt */ .xP)(facts) || ((0,_recovery_rewind_js__WEBPACK_IMPORTED_MODULE_6__/* .isAboutToRewind */ .oR)(facts) && state.observed.done.length === 0);
 }
 function restoresApi({ steps }) {
     return steps.some((step) => 'restoresApi' in step);
@@ -26666,6 +26733,8 @@ function throwIfEndless(steps, { desired }) {
     throw new Error(`The plan for ${desired.cluster.name} does not converge. Its last steps are: ${last.join(', ')}.`);
 }
 function simulateRound(round, start) {
+    if (round.every(({ action }) => action === 'write-join-url'))
+        return withSameVoters(start, { steps: round, end: (0,_prediction_predict_step_js__WEBPACK_IMPORTED_MODULE_5__/* .predictTogether */ .m)(round, start) });
     let state = start;
     const steps = round.map((step) => {
         const { after, voters } = simulateStep(step, state);
@@ -26674,15 +26743,12 @@ function simulateRound(round, start) {
     });
     return { steps, end: state };
 }
-function simulateAgentsQuickly(round, start) {
-    const restarts = simulateAgentRestarts(start, round);
-    if (restarts === null)
-        return null;
-    const voters = compareVoters(start, restarts.end);
-    return { steps: restarts.steps.map((step) => ({ step, voters })), end: restarts.end };
+function withSameVoters(start, { steps, end }) {
+    const voters = compareVoters(start, end);
+    return { steps: steps.map((step) => ({ step, voters })), end };
 }
 function simulateStep(step, state) {
-    const after = (0,predict_step/* predict */.K)(step, state);
+    const after = (0,_prediction_predict_step_js__WEBPACK_IMPORTED_MODULE_5__/* .predict */ .K)(step, state);
     return { after, voters: compareVoters(state, after) };
 }
 function compareVoters(before, after) {
@@ -26694,7 +26760,7 @@ function compareVoters(before, after) {
 }
 const byName = new Intl.Collator('en', { numeric: true });
 function findVoters(state) {
-    const { members } = new state_facts/* Facts */.A(state);
+    const { members } = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A(state);
     if (!members.isApiUp)
         return null;
     if (members.isSqlite)
@@ -31686,9 +31752,9 @@ function listSecretInputs(read) {
 /* harmony export */   xP: () => (/* binding */ isAboutToAdopt),
 /* harmony export */   zb: () => (/* binding */ isSurplusVoter)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94834);
 /* harmony import */ var _etcd_voters_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14717);
 /* harmony import */ var _host_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6921);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(21809);
 /* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
 
 
@@ -31702,7 +31768,7 @@ function isAboutToAdopt(facts) {
     const hasBegun = (host) => changed.has(host.name) || host.isCordonedByUs;
     return !facts.hosts.some((host) => hasBegun(host) && !(0,_host_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .isUnprovisionedServer */ .B)(host));
 }
-const listUnseenHosts = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_3__/* .memoize */ .B)(({ members, hosts, state }) => {
+const listUnseenHosts = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_3__/* .memoize */ .B)(({ members, hosts, state }) => {
     if (!state.observed.isLive || members.isIdentityRecorded || members.nodes === null)
         return [];
     const names = new Set(hosts.map(({ host }) => host.nodeName));
@@ -31811,8 +31877,8 @@ function trustsForeignCa(facts, { current }) {
 /* harmony export */   lO: () => (/* binding */ observationIfAddressTaken),
 /* harmony export */   p2: () => (/* binding */ hostsNamed)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65118);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(21809);
 
 
 function desiredState(head, base, pairs, leaving, elsewhere) {
@@ -31828,7 +31894,7 @@ function desiredState(head, base, pairs, leaving, elsewhere) {
     });
     return { cluster: head, base, hosts: [...declared, ...removed] };
 }
-const positionsOf = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((hosts) => new Map(hosts.map(({ host }, at) => [host.name, at])));
+const positionsOf = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((hosts) => new Map(hosts.map(({ host }, at) => [host.name, at])));
 function hostsNamed(hosts, names) {
     const positions = positionsOf(hosts);
     return [...names]
@@ -31837,7 +31903,7 @@ function hostsNamed(hosts, names) {
         .sort((a, b) => a - b)
         .map((at) => hosts[at]);
 }
-const declaredServers = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((hosts) => hosts.filter(({ host, leaving }) => host.role === 'server' && !leaving));
+const declaredServers = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((hosts) => hosts.filter(({ host, leaving }) => host.role === 'server' && !leaving));
 function isOrWasServer({ host, before }) {
     return host.role === 'server' || before?.role === 'server';
 }
@@ -31867,9 +31933,9 @@ function observationIfAddressTaken({ addressTakenBy }) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   n: () => (/* binding */ listTakenOutHosts)
 /* harmony export */ });
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21809);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94834);
 
-const listTakenOutHosts = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)(({ hosts }) => hosts.filter((host) => host.isTakenOut));
+const listTakenOutHosts = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)(({ hosts }) => hosts.filter((host) => host.isTakenOut));
 
 
 /***/ }),
@@ -32608,11 +32674,11 @@ function hasUnfinishedMigration({ hosts }, name) {
 /* harmony export */   cs: () => (/* binding */ findSqliteServers),
 /* harmony export */   jq: () => (/* binding */ isForeign)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94834);
 /* harmony import */ var _certificates_ca_rotation_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42031);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21809);
 
 
-const estimateMembership = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)((facts) => {
+const estimateMembership = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)((facts) => {
     const { hosts, members } = facts;
     const { datastore } = members;
     if (members.voters.length > 0 && members.untrustedReason === null) {
@@ -32694,6 +32760,8 @@ __webpack_require__.d(__webpack_exports__, {
   A: () => (/* binding */ Facts)
 });
 
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/fleet/fleet.js
 var fleet = __webpack_require__(50264);
 // EXTERNAL MODULE: ./lib/core/state/desired.js
@@ -33167,8 +33235,6 @@ class JoinUrls {
 
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/unusable-hosts.js
 var unusable_hosts = __webpack_require__(22701);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
 // EXTERNAL MODULE: ./lib/core/state/node-names/host-to-node-mapping.js + 7 modules
 var host_to_node_mapping = __webpack_require__(81464);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/out-of-turn.js
@@ -33294,11 +33360,11 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony export */   B: () => (/* binding */ isUnprovisionedServer),
 /* harmony export */   U: () => (/* binding */ HostFacts)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50264);
 /* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(79098);
 /* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55538);
 /* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21809);
 /* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81098);
 /* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19209);
 /* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53412);
@@ -33314,7 +33380,7 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 
 
 
-const stepsByHost = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
+const stepsByHost = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
 class HostFacts {
     entry;
     host;
@@ -33664,9 +33730,9 @@ function inferApiPort({ hosts, members, state: { desired, observed } }) {
 /* harmony export */   uF: () => (/* binding */ isDeferred),
 /* harmony export */   vl: () => (/* binding */ findAbsence)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65118);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(21809);
 /* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
 /* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
 /* harmony import */ var _dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37444);
@@ -33855,7 +33921,7 @@ function mayStayDown(facts, server) {
     const isUnchanged = before?.role === 'server' && !isRenamed(server) && before.joinUrlFile === host.joinUrlFile;
     return isUnchanged && onlyAddsAgents(facts);
 }
-const onlyAddsAgents = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts, members, state, isAdopted }) => {
+const onlyAddsAgents = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts, members, state, isAdopted }) => {
     if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind !== 'apply' || !isAdopted || !members.hasQuorum)
         return false;
     const keepsMembership = ({ desiredRole, member, isMember }) => desiredRole === 'server' ? member === 'voter' : !isMember;
@@ -34180,30 +34246,6 @@ function whyUnusable(name, machine, stepFailure) {
 
 /***/ }),
 
-/***/ 21809:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ memoize),
-/* harmony export */   F: () => (/* binding */ memoizeByText)
-/* harmony export */ });
-function memoize(compute) {
-    return cacheIn(new WeakMap(), compute);
-}
-function memoizeByText(compute) {
-    return cacheIn(new Map(), compute);
-}
-function cacheIn(results, compute) {
-    return (key) => {
-        if (!results.has(key))
-            results.set(key, compute(key));
-        return results.get(key);
-    };
-}
-
-
-/***/ }),
-
 /***/ 20745:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -34349,8 +34391,8 @@ __webpack_require__.d(__webpack_exports__, {
   JL: () => (/* binding */ withNodeNames)
 });
 
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/state/observed/host.js
 var host = __webpack_require__(81098);
 // EXTERNAL MODULE: ./lib/core/state/node-names/evidence.js + 1 modules
@@ -34955,7 +34997,7 @@ const applyNames = (0,memoize/* memoize */.B)((names) => (0,memoize/* memoize */
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   P: () => (/* binding */ compareClocks)
 /* harmony export */ });
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21809);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94834);
 
 const TOLERANCE_MILLISECONDS = 30_000;
 const RUNNER = { min: 0, max: 0 };
@@ -34964,7 +35006,7 @@ const widthOf = ({ min, max }) => max - min;
 function agrees({ min, max }, offset) {
     return Math.max(min - offset, offset - max) <= TOLERANCE_MILLISECONDS;
 }
-const compareClocks = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)(({ hosts }) => {
+const compareClocks = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)(({ hosts }) => {
     const measured = hosts.flatMap(({ name, current, desiredRole }) => current?.clockOffset && desiredRole !== 'nobody' ? { name, ...current.clockOffset } : []);
     const all = [RUNNER, ...measured];
     const votesFor = (offset) => all.filter((each) => agrees(each, offset)).length;
@@ -35297,6 +35339,8 @@ function findShortfalls(baseline, node, snapshot) {
     });
 }
 function migrateKey(key, { replicaSets }) {
+    if (!key.startsWith('ReplicaSet '))
+        return key;
     const withoutHash = (text) => text.replace(/-\w+$/, '');
     const set = replicaSets.find((each) => key === `ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(each)}`) ??
         replicaSets.find((each) => withoutHash(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
@@ -36034,8 +36078,8 @@ function nodeBeforeRestart({ node }) {
 /* harmony export */   iq: () => (/* binding */ listOutdatedFlags),
 /* harmony export */   jM: () => (/* binding */ listComparedFlags)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(21809);
 
 
 function listComparedFlags(facts) {
@@ -36047,7 +36091,7 @@ function listComparedFlags(facts) {
     const { flags } = host.provisioning.settingsAs(host.role);
     return flags.some(_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .isComparable */ .n9) ? flags : [];
 }
-const listOutdatedFlags = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((host) => {
+const listOutdatedFlags = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((host) => {
     const configured = host.service(host.host.role)?.listFlags?.();
     return (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listDifferingFlags */ .A)(listComparedFlags(host), host.node?.flags ?? [], configured);
 });
@@ -36342,6 +36386,7 @@ function listMarked(record, mark) {
 /* harmony export */   bD: () => (/* binding */ explainNeedOfRestore),
 /* harmony export */   zF: () => (/* binding */ adviseDowngradeOf)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2180);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67322);
@@ -36349,7 +36394,6 @@ function listMarked(record, mark) {
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(97711);
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38758);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(21809);
 /* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
 /* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
 
@@ -36370,7 +36414,7 @@ function vpnOf({ members, state }, host) {
     const addresses = members.memberOf(host.host)?.addresses ?? [];
     return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(_core_fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__/* .isMeshAddress */ .eG) };
 }
-const pathContext = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => ({
+const pathContext = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => ({
     ...(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))),
     upgradesOnApply: (0,_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .upgradesOnApply */ .$c)(facts),
 }));
@@ -36413,7 +36457,7 @@ function findUpgradeIssues(facts, host) {
         isInferred,
     }));
 }
-const memberVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map((host) => host.nodeVersion));
+const memberVersions = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map((host) => host.nodeVersion));
 function describeFix(facts, host, fixedIn) {
     if (fixedIn === null)
         return `Choose another release: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
@@ -36437,15 +36481,15 @@ function describeFix(facts, host, fixedIn) {
 /* harmony export */   F: () => (/* binding */ outOfTurnEntry),
 /* harmony export */   H: () => (/* binding */ serverVersions)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3126);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66619);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(21809);
 
 
 
 
-const serverVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)(({ state, members }) => {
+const serverVersions = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)(({ state, members }) => {
     const servers = state.desired.hosts.filter(({ host, leaving }) => {
         const staysVoter = host.role === 'server' && !leaving && members.stateOf(host) === 'voter';
         return staysVoter || members.servesApi(host.name);
@@ -36508,11 +36552,11 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   zg: () => (/* binding */ findOnlyServer),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
 /* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8345);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21809);
 /* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
 
 
@@ -36614,7 +36658,7 @@ function isOperatorsUpgrade({ state }) {
         return false;
     return request?.host === null && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
 }
-const findFailedNode = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((facts) => {
+const findFailedNode = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((facts) => {
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return undefined;
@@ -36741,7 +36785,7 @@ function isWithin(path, directory) {
 /* harmony export */ });
 /* harmony import */ var _core_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(11457);
 /* harmony import */ var _core_fleet_topology_declare_cluster_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76171);
-/* harmony import */ var _core_plan_simulate_run_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87979);
+/* harmony import */ var _core_plan_simulate_run_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33185);
 /* harmony import */ var _core_preflight_scope_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38500);
 /* harmony import */ var _core_state_join_urls_api_port_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48599);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8345);
@@ -42760,8 +42804,8 @@ function resetUnit(service, dataDir, { id, timeoutSeconds }) {
     return ['[Service]', 'Type=oneshot', `TimeoutStartSec=${timeoutSeconds}`, ...variables, ...lines, ''].join('\n');
 }
 
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/systemd/role-change/prepare.js
 
 
@@ -46033,7 +46077,7 @@ async function withConfidentialOutput(context, command) {
         logger,
         during: (text, work, done) => io.during(hide(text), work, hide(done)),
         wait: (text, limit) => io.wait?.(hide(text), limit),
-        progress: (report) => io.progress(hideReport(report)),
+        progress: (report, event) => io.progress(() => hideReport(report()), hide(event)),
         ...(confirm && { confirm: (report, question, ...rest) => confirm(hideReport(report), hide(question), ...rest) }),
     };
     try {
@@ -47353,8 +47397,8 @@ var step_properties = __webpack_require__(55538);
 var rewind = __webpack_require__(23700);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/roll-back.js
 var roll_back = __webpack_require__(39026);
-// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js + 2 modules
-var simulate_run = __webpack_require__(87979);
+// EXTERNAL MODULE: ./lib/core/plan/simulate-run.js
+var simulate_run = __webpack_require__(33185);
 // EXTERNAL MODULE: ./lib/core/preflight/scope.js + 2 modules
 var preflight_scope = __webpack_require__(38500);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
@@ -48072,8 +48116,12 @@ class RunOutcome {
     }
 }
 
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/plan/make-plan.js + 8 modules
 var make_plan = __webpack_require__(97476);
+// EXTERNAL MODULE: ./lib/core/plan/prediction/agent-restart-shortcut.js + 1 modules
+var agent_restart_shortcut = __webpack_require__(33872);
 // EXTERNAL MODULE: ./lib/core/plan/prediction/predict-step.js + 1 modules
 var predict_step = __webpack_require__(82852);
 // EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
@@ -48177,6 +48225,10 @@ function withRollback(state, names) {
 
 
 
+
+
+
+const stateOf = (0,memoize/* memoize */.B)(({ input, intent, observed }) => ({ desired: input.desired, intent, observed }));
 class RunView {
     rollback = null;
     #steps;
@@ -48184,7 +48236,7 @@ class RunView {
     #givenUp;
     #assessment;
     #start;
-    #cachedOutline = null;
+    #hasKeptPlan = false;
     constructor(first, steps, outcome, givenUp) {
         this.#assessment = first;
         this.#steps = steps;
@@ -48199,16 +48251,14 @@ class RunView {
         return this.#start;
     }
     get state() {
-        const { input, observed } = this.#assessment;
-        let { intent } = this.#assessment;
+        let state = stateOf(this.#assessment);
         const { failures, failedHosts } = this.#outcome;
         if (failures.length > 0)
-            intent = { ...intent, skipsRollout: true, failedHosts };
-        const state = { desired: input.desired, intent, observed };
+            state = { ...state, intent: { ...state.intent, skipsRollout: true, failedHosts } };
         if (this.rollback === null)
             return state;
         const { hosts, upgrade } = this.rollback;
-        return upgrade ? { ...state, intent: { ...intent, revertsUpgrade: upgrade } } : withRollback(state, hosts);
+        return upgrade ? { ...state, intent: { ...state.intent, revertsUpgrade: upgrade } } : withRollback(state, hosts);
     }
     get policy() {
         return RUN_POLICIES[(0,run_kind/* runOf */.ng)(this.state).kind];
@@ -48223,10 +48273,17 @@ class RunView {
         const { replacements } = this.#assessment.observed;
         const stepFailures = this.#givenUp.copyReasons();
         this.#assessment = { ...latest, observed: { ...latest.observed, replacements, stepFailures } };
-        this.#steps.replan((0,assess/* planAssessed */.nZ)(this.#assessment));
-        this.#cachedOutline = null;
-        if (this.#steps.started.length === 0)
+        const { started, remaining } = this.#steps;
+        const goesWell = started.length > 0 && this.rollback === null && this.#outcome.failures.length === 0;
+        this.#hasKeptPlan = goesWell && (0,agent_restart_shortcut/* restartsAgentAsPlanned */.Q)(this.facts(), (0,simulate_run/* planRound */.uB)(this.state), remaining);
+        this.#steps.replan(this.#hasKeptPlan ? remaining : (0,assess/* planAssessed */.nZ)(this.#assessment));
+        if (started.length === 0)
             this.resetStart();
+    }
+    updateKeptPlan() {
+        if (this.#hasKeptPlan)
+            this.#steps.replacePlan((0,assess/* planAssessed */.nZ)(this.#assessment));
+        this.#hasKeptPlan = false;
     }
     resetStart() {
         this.#start = { facts: this.facts(), changes: this.#steps.remaining.changes };
@@ -48241,20 +48298,18 @@ class RunView {
     computeOutline(steps) {
         return (0,make_plan/* buildPlanOutline */.sc)(this.#start.facts, this.#start.changes, this.#givenUp.omitHostSteps(steps));
     }
-    cachedOutline(steps) {
-        this.#cachedOutline ??= this.computeOutline(steps);
-        return this.#cachedOutline;
-    }
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/step-tracker.js
 class StepTracker {
     #started = [];
     #interrupted = [];
+    #onChange;
     #remaining;
     #observedCount = 0;
-    constructor(plan) {
+    constructor(plan, onChange) {
         this.#remaining = plan;
+        this.#onChange = onChange;
     }
     get started() {
         return this.#started;
@@ -48280,21 +48335,30 @@ class StepTracker {
         this.#remaining = plan;
         this.#observedCount = this.#started.length;
     }
+    replacePlan(plan) {
+        this.#remaining = this.#started.slice(this.#observedCount).reduce(withoutStep, plan);
+    }
     replaceRemainingNotes(notes) {
         this.#remaining = { ...this.#remaining, notes };
     }
     start(step) {
-        const planned = this.#remaining.steps.find((each) => isSameStep(each, step));
-        this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
+        this.#remaining = withoutStep(this.#remaining, step);
         const running = { ...step, state: 'running' };
-        this.#started.push(running);
+        this.#report(running, this.#started.push(running));
         return running;
     }
     finish(running, result) {
-        this.#started[this.#started.lastIndexOf(running)] = { ...running, state: result.ok ? 'done' : 'failed' };
+        const index = this.#started.lastIndexOf(running);
+        this.#started[index] = { ...running, state: result.ok ? 'done' : 'failed' };
+        this.#report(this.#started[index], index + 1);
     }
     discard(running) {
         this.#started.splice(this.#started.lastIndexOf(running), 1);
+        this.#report({ ...running, state: 'to-come' }, 0);
+    }
+    #report(step, number) {
+        const { cluster, steps } = this.#remaining;
+        this.#onChange({ cluster: cluster.name, step: { ...step, number }, total: this.#started.length + steps.length });
     }
     interrupt(running) {
         this.discard(running);
@@ -48304,10 +48368,14 @@ class StepTracker {
         this.#started.push({ ...step, number: 0, voters: null, state: result.ok ? 'done' : 'failed', isRollback: true });
     }
 }
-function isSameStep(one, other) {
-    const roleOf = (step) => ('role' in step ? step.role : null);
-    return one.action === other.action && one.host === other.host && roleOf(one) === roleOf(other);
+function withoutStep(plan, step) {
+    const index = plan.steps.findIndex((each) => isSameStep(each, step));
+    return index < 0 ? plan : { ...plan, steps: plan.steps.toSpliced(index, 1) };
 }
+function isSameStep(one, other) {
+    return one.host === other.host && one.action === other.action && roleOf(one) === roleOf(other);
+}
+const roleOf = (step) => ('role' in step ? step.role : null);
 
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/cluster-run.js
 
@@ -48322,8 +48390,8 @@ function isSameStep(one, other) {
 
 
 
-function createRun(first, options) {
-    const steps = new StepTracker((0,assess/* planAssessed */.nZ)(first));
+function createRun(first, options, onStep) {
+    const steps = new StepTracker((0,assess/* planAssessed */.nZ)(first), onStep);
     const outcome = new RunOutcome(options.signal);
     const givenUp = new GivenUpHosts();
     const view = new RunView(first, steps, outcome, givenUp);
@@ -48887,199 +48955,6 @@ async function saveSnapshot(server, context) {
     return step_result.OK;
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/next-apply/plan-next-apply.js + 1 modules
-var plan_next_apply = __webpack_require__(92278);
-// EXTERNAL MODULE: ./lib/core/diagnosis/lost-hosts/failed-voters.js
-var failed_voters = __webpack_require__(28469);
-// EXTERNAL MODULE: ./lib/core/fleet/fleet.js
-var fleet_fleet = __webpack_require__(50264);
-// EXTERNAL MODULE: ./lib/core/state/etcd/members.js + 3 modules
-var etcd_members = __webpack_require__(57735);
-;// CONCATENATED MODULE: ./lib/core/plan/notes/after-failure.js
-
-
-
-
-
-const MEMBERSHIP = {
-    voter: 'It is an etcd voter.',
-    learner: 'It is an etcd learner.',
-    unstarted: 'It is listed as an etcd learner that never started.',
-    none: 'It is not an etcd member.',
-    unknown: 'Its etcd membership is unknown.',
-};
-function nodeStateNote(facts, host, isUnverified) {
-    const works = isReadinessUnknown(facts, host) ? null : host.isInService && !isUnverified;
-    const condition = findCondition(host, works);
-    const sentences = [describeService(host), describeNode(facts, host, works), MEMBERSHIP[host.member]];
-    if (host.hasFenceFile)
-        sentences.push(describeFence(host));
-    if (host.isTakenOut)
-        sentences.push(`To return it to service, run ${(0,operations_remedy/* quoteCommands */.PH)((0,operations_remedy/* uncordon */.Jz)(host.name))}.`);
-    if (condition === null)
-        sentences.push('The node needs no repair.');
-    const note = { code: 'node-state', message: sentences.join(' '), hosts: [host.name] };
-    return condition === null ? { ...note, brief: null } : { ...note, brief: describeBriefly(host, works), condition };
-}
-function isReadinessUnknown({ members, state }, host) {
-    const ready = state.observed.servers.get(host.name)?.ready;
-    const isSeenUnready = (ready?.kind === 'known' && !ready.value) || host.node?.ready === false;
-    return host.isSteady && !isSeenUnready && (members.nodes === null || host.unknownReadiness !== null);
-}
-function findCondition(host, works) {
-    if (host.isCordonedByUs || host.isTakenOut)
-        return 'out of service';
-    if (host.service('server') === null || works === null)
-        return 'in an unknown state';
-    if (!works)
-        return 'out of service';
-    return host.hasFenceFile ? 'fenced' : null;
-}
-function describeService(host) {
-    const { name, runningRole } = host;
-    if (host.service('server') === null)
-        return `${name} could not be observed.`;
-    return runningRole === null ? `k3s is not running on ${name}.` : `${name} runs as ${(0,fleet_fleet/* withArticle */.vJ)(runningRole)}.`;
-}
-function describeNode({ members }, { node }, works) {
-    if (node === null)
-        return members.nodes === null ? 'Its Node could not be read.' : 'Its Node was not found.';
-    const readiness = works === false ? 'out of service' : 'Ready';
-    return `Its Node is ${readiness} and ${node.unschedulable ? 'cordoned' : 'schedulable'}.`;
-}
-function describeFence(host) {
-    return host.isFenceEnforced
-        ? 'It is fenced, so k3s cannot start there.'
-        : 'It is fenced, but its guards are not active, so k3s can still start there.';
-}
-function describeBriefly(host, works) {
-    if (host.service('server') === null)
-        return describeService(host);
-    const faults = [];
-    if (host.runningRole === null)
-        faults.push('k3s is stopped');
-    else if (works === null)
-        faults.push('the readiness of k3s is unknown');
-    else if (!host.isInService)
-        faults.push('k3s is not ready');
-    else if (!works)
-        faults.push('k3s may not be ready');
-    if (host.node?.unschedulable)
-        faults.push('the node is cordoned');
-    if (faults.length === 0)
-        faults.push('k3s cannot start again');
-    return `On ${host.name}, ${faults.join(' and ')}.`;
-}
-function assessHealth({ members, hosts, state }) {
-    const hasList = members.voters.length > 0;
-    const servers = hosts.filter((host) => {
-        if (hasList)
-            return host.member === 'voter' || host.isApiReady;
-        return host.service('server') === null ? host.desiredRole === 'server' : host.isOnSqlite || host.isUp('server');
-    });
-    const isSilent = (host) => host.service('server') === null || state.observed.servers.get(host.name)?.kubectlError !== undefined;
-    const unknown = servers.filter((host) => host.unknownReadiness !== null || (isSilent(host) && host.node?.ready !== false));
-    return {
-        isApiUp: members.isApiUp,
-        servers: Math.max(members.voters.length, servers.length),
-        lacksMember: hasList && hosts.some((host) => host.name === (0,run_kind/* rejoinTarget */.zt)(state.intent) && !servers.includes(host)),
-        healthy: servers.filter(({ isApiReady }) => isApiReady).length,
-        unknown: unknown.map(({ name }) => name),
-    };
-}
-function memberCountNotes({ members, hosts }) {
-    const all = members.voters.length;
-    const healthy = members.healthyVoters.length;
-    if (all === 0 || members.untrustedReason !== null || !hosts.some((host) => host.changesMembership))
-        return [];
-    const declared = hosts.filter(({ desiredRole }) => desiredRole === 'server').length;
-    if (all === healthy && all >= declared)
-        return [];
-    const work = healthy === 1 ? 'works' : 'work';
-    const working = all === healthy ? '' : `, of which ${healthy} ${work}`;
-    const tolerance = (0,failed_voters/* describeTolerance */.N)(healthy - (0,etcd_members/* quorumOf */.N)(all));
-    const message = `etcd has ${all} ${all === 1 ? 'member' : 'members'}${working}, so the cluster ${tolerance}.`;
-    return [{ code: 'node-state', message, hosts: [] }];
-}
-
-// EXTERNAL MODULE: ./lib/core/plan/notes/playbooks.js
-var playbooks = __webpack_require__(57745);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unfinished-migration.js
-var unfinished_migration = __webpack_require__(92134);
-;// CONCATENATED MODULE: ./lib/core/plan/notes/sqlite-migration.js
-
-
-
-
-
-function staleWatchNotes(start, steps) {
-    const isCompleted = steps.some((step) => {
-        if (step.action !== 'write-identity' || step.onSqlite || step.state !== 'done')
-            return false;
-        const host = start.host(step.host);
-        return host?.isOnSqlite || host?.current?.wasOnSqlite;
-    });
-    if (!isCompleted)
-        return [];
-    const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
-        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/reference/single-server.md#restart-the-pods')}.`
-        : '';
-    const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
-    const hasFewServers = start.state.desired.cluster.servers.length < 3;
-    const options = hasFewServers ? { ignorePreflight: ['api-outage'] } : {};
-    const advice = (0,operations_advice/* advise */.TH)(text, { kind: 'maintenance', mode: 'restart', ...options });
-    return [{ code: 'stale-watches', hosts: [], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
-}
-function failedMigrationNotes(end, steps) {
-    const host = steps.find((step) => 'toEtcd' in step)?.host;
-    if (host === undefined || end.members.isApiUp)
-        return [];
-    const [found] = (0,blockers/* findClusterBlockers */.X)(end, 'migration');
-    if (found !== undefined)
-        return [{ ...found, code: 'unfinished-migration' }];
-    const message = `If k3s does not come up on ${host}, go back to SQLite: see ${(0,manual/* manualLink */.RV)(unfinished_migration/* MIGRATION_GUIDE */.sl)}.`;
-    return [{ code: 'unfinished-migration', message, hosts: [host], remedy: operations_remedy/* MANUAL */.vE }];
-}
-
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/failed-upgrade.js
-var failed_upgrade = __webpack_require__(26707);
-;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-progress.js
-
-
-
-
-
-
-function reportProgress(run) {
-    const steps = run.steps.listAll();
-    run.options.progress(assemblePlan(run, run.view.cachedOutline(steps), steps, []));
-}
-function buildFinalPlan(run, failedUpgrade) {
-    const { view, outcome, givenUp } = run;
-    const { failedHosts } = outcome;
-    const isAboutFailedHosts = ({ hosts }) => hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
-    const refusals = outcome.refusals.filter((refusal) => !isAboutFailedHosts(refusal));
-    const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
-    const plan = assemblePlan(run, view.computeOutline(steps), steps, (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(view.state, refusals));
-    const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
-    if (failedUpgrade === null)
-        return { ...plan, health };
-    return (0,failed_upgrade/* withFailedUpgrade */.E)({ ...plan, health }, failedUpgrade, view.start.facts, view.facts(), run.backups.at(-1));
-}
-function assemblePlan(run, outline, steps, refusals) {
-    const plan = { ...run.steps.remaining, ...outline, steps, refusals, notes: collectNotes(run) };
-    return (0,plan_plan/* withPreflight */.yi)(plan, run.preflight.latest);
-}
-function collectNotes({ steps, view, notes }) {
-    const planned = steps.remaining.notes.filter((note) => note.code !== 'leftover-keys' && !(0,playbooks/* isProvisioningNote */.G)(note));
-    return [
-        ...planned,
-        ...(0,playbooks/* provisioningNotes */.T)(view.start.facts),
-        ...notes,
-        ...staleWatchNotes(view.start.facts, steps.started),
-    ];
-}
-
 // EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
 var next_steps = __webpack_require__(46284);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
@@ -49255,7 +49130,6 @@ function failUnlessWritten({ outcome }, result, attempt) {
 
 
 
-
 const MAX_REPEATS = 10;
 const OUTLASTS_SLEEP = [
     'drain',
@@ -49341,7 +49215,6 @@ async function executeStepsOfHost(run, batch, host, steps) {
             break;
         }
         run.steps.finish(running, result);
-        reportProgress(run);
         if (!result.ok) {
             handleFailure(run, batch, running, result.reason);
             if ('toEtcd' in step)
@@ -49406,9 +49279,7 @@ function startStep(run, batch, step) {
     const { after, voters } = (0,simulate_run/* simulateStep */.RI)(step, batch.predicted);
     batch.predicted = after;
     const isRollback = run.view.rollback !== null;
-    const running = run.steps.start({ ...step, number: 0, voters, state: 'to-come', isRollback });
-    reportProgress(run);
-    return running;
+    return run.steps.start({ ...step, number: 0, voters, state: 'to-come', isRollback });
 }
 function rejectEndlessRepeat({ steps }, step) {
     if (steps.countDone(step) < MAX_REPEATS)
@@ -49486,8 +49357,158 @@ async function uncordonAbandonedNodes(run) {
 
 // EXTERNAL MODULE: ./lib/adapters/hosts/probes/logs.js
 var logs = __webpack_require__(31823);
+// EXTERNAL MODULE: ./lib/core/diagnosis/lost-hosts/failed-voters.js
+var failed_voters = __webpack_require__(28469);
+// EXTERNAL MODULE: ./lib/core/fleet/fleet.js
+var fleet_fleet = __webpack_require__(50264);
+// EXTERNAL MODULE: ./lib/core/state/etcd/members.js + 3 modules
+var etcd_members = __webpack_require__(57735);
+;// CONCATENATED MODULE: ./lib/core/plan/notes/after-failure.js
+
+
+
+
+
+const MEMBERSHIP = {
+    voter: 'It is an etcd voter.',
+    learner: 'It is an etcd learner.',
+    unstarted: 'It is listed as an etcd learner that never started.',
+    none: 'It is not an etcd member.',
+    unknown: 'Its etcd membership is unknown.',
+};
+function nodeStateNote(facts, host, isUnverified) {
+    const works = isReadinessUnknown(facts, host) ? null : host.isInService && !isUnverified;
+    const condition = findCondition(host, works);
+    const sentences = [describeService(host), describeNode(facts, host, works), MEMBERSHIP[host.member]];
+    if (host.hasFenceFile)
+        sentences.push(describeFence(host));
+    if (host.isTakenOut)
+        sentences.push(`To return it to service, run ${(0,operations_remedy/* quoteCommands */.PH)((0,operations_remedy/* uncordon */.Jz)(host.name))}.`);
+    if (condition === null)
+        sentences.push('The node needs no repair.');
+    const note = { code: 'node-state', message: sentences.join(' '), hosts: [host.name] };
+    return condition === null ? { ...note, brief: null } : { ...note, brief: describeBriefly(host, works), condition };
+}
+function isReadinessUnknown({ members, state }, host) {
+    const ready = state.observed.servers.get(host.name)?.ready;
+    const isSeenUnready = (ready?.kind === 'known' && !ready.value) || host.node?.ready === false;
+    return host.isSteady && !isSeenUnready && (members.nodes === null || host.unknownReadiness !== null);
+}
+function findCondition(host, works) {
+    if (host.isCordonedByUs || host.isTakenOut)
+        return 'out of service';
+    if (host.service('server') === null || works === null)
+        return 'in an unknown state';
+    if (!works)
+        return 'out of service';
+    return host.hasFenceFile ? 'fenced' : null;
+}
+function describeService(host) {
+    const { name, runningRole } = host;
+    if (host.service('server') === null)
+        return `${name} could not be observed.`;
+    return runningRole === null ? `k3s is not running on ${name}.` : `${name} runs as ${(0,fleet_fleet/* withArticle */.vJ)(runningRole)}.`;
+}
+function describeNode({ members }, { node }, works) {
+    if (node === null)
+        return members.nodes === null ? 'Its Node could not be read.' : 'Its Node was not found.';
+    const readiness = works === false ? 'out of service' : 'Ready';
+    return `Its Node is ${readiness} and ${node.unschedulable ? 'cordoned' : 'schedulable'}.`;
+}
+function describeFence(host) {
+    return host.isFenceEnforced
+        ? 'It is fenced, so k3s cannot start there.'
+        : 'It is fenced, but its guards are not active, so k3s can still start there.';
+}
+function describeBriefly(host, works) {
+    if (host.service('server') === null)
+        return describeService(host);
+    const faults = [];
+    if (host.runningRole === null)
+        faults.push('k3s is stopped');
+    else if (works === null)
+        faults.push('the readiness of k3s is unknown');
+    else if (!host.isInService)
+        faults.push('k3s is not ready');
+    else if (!works)
+        faults.push('k3s may not be ready');
+    if (host.node?.unschedulable)
+        faults.push('the node is cordoned');
+    if (faults.length === 0)
+        faults.push('k3s cannot start again');
+    return `On ${host.name}, ${faults.join(' and ')}.`;
+}
+function assessHealth({ members, hosts, state }) {
+    const hasList = members.voters.length > 0;
+    const servers = hosts.filter((host) => {
+        if (hasList)
+            return host.member === 'voter' || host.isApiReady;
+        return host.service('server') === null ? host.desiredRole === 'server' : host.isOnSqlite || host.isUp('server');
+    });
+    const isSilent = (host) => host.service('server') === null || state.observed.servers.get(host.name)?.kubectlError !== undefined;
+    const unknown = servers.filter((host) => host.unknownReadiness !== null || (isSilent(host) && host.node?.ready !== false));
+    return {
+        isApiUp: members.isApiUp,
+        servers: Math.max(members.voters.length, servers.length),
+        lacksMember: hasList && hosts.some((host) => host.name === (0,run_kind/* rejoinTarget */.zt)(state.intent) && !servers.includes(host)),
+        healthy: servers.filter(({ isApiReady }) => isApiReady).length,
+        unknown: unknown.map(({ name }) => name),
+    };
+}
+function memberCountNotes({ members, hosts }) {
+    const all = members.voters.length;
+    const healthy = members.healthyVoters.length;
+    if (all === 0 || members.untrustedReason !== null || !hosts.some((host) => host.changesMembership))
+        return [];
+    const declared = hosts.filter(({ desiredRole }) => desiredRole === 'server').length;
+    if (all === healthy && all >= declared)
+        return [];
+    const work = healthy === 1 ? 'works' : 'work';
+    const working = all === healthy ? '' : `, of which ${healthy} ${work}`;
+    const tolerance = (0,failed_voters/* describeTolerance */.N)(healthy - (0,etcd_members/* quorumOf */.N)(all));
+    const message = `etcd has ${all} ${all === 1 ? 'member' : 'members'}${working}, so the cluster ${tolerance}.`;
+    return [{ code: 'node-state', message, hosts: [] }];
+}
+
 // EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
 var former_servers = __webpack_require__(40973);
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unfinished-migration.js
+var unfinished_migration = __webpack_require__(92134);
+;// CONCATENATED MODULE: ./lib/core/plan/notes/sqlite-migration.js
+
+
+
+
+
+function staleWatchNotes(start, steps) {
+    const isCompleted = steps.some((step) => {
+        if (step.action !== 'write-identity' || step.onSqlite || step.state !== 'done')
+            return false;
+        const host = start.host(step.host);
+        return host?.isOnSqlite || host?.current?.wasOnSqlite;
+    });
+    if (!isCompleted)
+        return [];
+    const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
+        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/reference/single-server.md#restart-the-pods')}.`
+        : '';
+    const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
+    const hasFewServers = start.state.desired.cluster.servers.length < 3;
+    const options = hasFewServers ? { ignorePreflight: ['api-outage'] } : {};
+    const advice = (0,operations_advice/* advise */.TH)(text, { kind: 'maintenance', mode: 'restart', ...options });
+    return [{ code: 'stale-watches', hosts: [], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
+}
+function failedMigrationNotes(end, steps) {
+    const host = steps.find((step) => 'toEtcd' in step)?.host;
+    if (host === undefined || end.members.isApiUp)
+        return [];
+    const [found] = (0,blockers/* findClusterBlockers */.X)(end, 'migration');
+    if (found !== undefined)
+        return [{ ...found, code: 'unfinished-migration' }];
+    const message = `If k3s does not come up on ${host}, go back to SQLite: see ${(0,manual/* manualLink */.RV)(unfinished_migration/* MIGRATION_GUIDE */.sl)}.`;
+    return [{ code: 'unfinished-migration', message, hosts: [host], remedy: operations_remedy/* MANUAL */.vE }];
+}
+
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(63518);
 // EXTERNAL MODULE: ./lib/core/text/code-spans.js
@@ -49593,6 +49614,48 @@ async function noteRemainingWork({ view, steps, preflight, notes, options }) {
     notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
 }
 
+// EXTERNAL MODULE: ./lib/core/plan/next-apply/plan-next-apply.js + 1 modules
+var plan_next_apply = __webpack_require__(92278);
+// EXTERNAL MODULE: ./lib/core/plan/notes/playbooks.js
+var playbooks = __webpack_require__(57745);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/failed-upgrade.js
+var failed_upgrade = __webpack_require__(26707);
+;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-progress.js
+
+
+
+
+
+
+function reportProgress(run, change) {
+    run.options.progress(() => assemblePlan(run, run.steps.listAll(), []), change);
+}
+function buildFinalPlan(run, failedUpgrade) {
+    const { view, outcome, givenUp } = run;
+    const { failedHosts } = outcome;
+    const isAboutFailedHosts = ({ hosts }) => hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
+    const refusals = outcome.refusals.filter((refusal) => !isAboutFailedHosts(refusal));
+    const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
+    const plan = assemblePlan(run, steps, (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(view.state, refusals));
+    const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
+    if (failedUpgrade === null)
+        return { ...plan, health };
+    return (0,failed_upgrade/* withFailedUpgrade */.E)({ ...plan, health }, failedUpgrade, view.start.facts, view.facts(), run.backups.at(-1));
+}
+function assemblePlan(run, steps, refusals) {
+    const plan = { ...run.steps.remaining, ...run.view.computeOutline(steps), steps, refusals, notes: collectNotes(run) };
+    return (0,plan_plan/* withPreflight */.yi)(plan, run.preflight.latest);
+}
+function collectNotes({ steps, view, notes }) {
+    const planned = steps.remaining.notes.filter((note) => note.code !== 'leftover-keys' && !(0,playbooks/* isProvisioningNote */.G)(note));
+    return [
+        ...planned,
+        ...(0,playbooks/* provisioningNotes */.T)(view.start.facts),
+        ...notes,
+        ...staleWatchNotes(view.start.facts, steps.started),
+    ];
+}
+
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/execute.js
 
 
@@ -49609,7 +49672,7 @@ async function noteRemainingWork({ view, steps, preflight, notes, options }) {
 
 const REFUSAL_POLL_MILLISECONDS = 5000;
 async function applyCluster(first, options) {
-    const run = createRun(first, options);
+    const run = createRun(first, options, (change) => reportProgress(run, change));
     let plan;
     try {
         const formerAgents = listRunningAgents(run);
@@ -49715,6 +49778,7 @@ async function holdBackForPreflight({ view, steps, lock, preflight }, next) {
 }
 async function finish(run, formerAgents) {
     const { outcome, view, steps } = run;
+    view.updateKeptPlan();
     const upgrade = (0,roll_back/* findUnfinishedUpgrade */.x8)(view.start.facts, view.facts(), steps.started);
     const isNodeDown = upgrade && outcome.allowed.continues && outcome.ending !== 'finished' && failIfDown(run, upgrade);
     if (outcome.allowed.diagnoses)
@@ -49955,7 +50019,8 @@ async function executeInSequence(run) {
 function executeCluster(run, assessment, index) {
     const { access, plans } = run;
     const { settings, io } = run.context;
-    const clients = access.clients((waitsFor, waitLimit) => io.progress({ ...buildReport(run), waitsFor, waitLimit }));
+    let report = () => buildReport(run);
+    const clients = access.clients((waitsFor, waitLimit) => io.progress(report, { waitsFor, waitLimit }));
     const wasConfirmed = io.confirm !== undefined;
     const shownEarlier = run.options.confirmedSteps?.[index];
     const limit = limitToConfirmed(shownEarlier ?? plans[index]?.steps ?? [], { hasStarted: shownEarlier !== undefined });
@@ -49966,9 +50031,9 @@ function executeCluster(run, assessment, index) {
         signal: io.signal,
         retryTimeoutSeconds: settings.stepTimeout,
         assess: (input) => access.assess(input, clients),
-        progress(plan) {
-            plans[index] = plan;
-            io.progress(buildReport(run));
+        progress(plan, change) {
+            report = () => buildReport({ ...run, plans: plans.with(index, plan()) });
+            io.progress(report, { change });
         },
     }));
 }
@@ -50231,10 +50296,11 @@ async function checkDrift(first, history, clients) {
         plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
     const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
     const { state } = apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply);
-    const situation = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state)).situation;
+    const next = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
+    const situation = next?.situation ?? null;
     if (situation !== null)
         plan = { ...plan, ...(0,drift/* withSituation */.NB)(plan, situation), situation };
-    return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan), mayRestart: (0,possible_restarts/* listPossibleRestarts */.O)(state) };
+    return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan), mayRestart: (0,possible_restarts/* listPossibleRestarts */.O)(state, next?.simulated) };
 }
 function planDifferences({ input, intent, observed }) {
     const plan = (0,make_plan/* makePlan */.Cs)(input, { ...intent, allowRollback: true }, observed);
@@ -50641,7 +50707,7 @@ function listPaths({ steps }) {
     return steps.flatMap((step) => (step.action === 'purge-keys' ? (step.paths ?? []) : []));
 }
 async function executeInOrder({ facts, plan }, lock, outcome, options) {
-    const steps = new StepTracker(plan);
+    const steps = new StepTracker(plan, (change) => options.progress(currentPlan, change));
     const notes = [...plan.notes];
     const currentPlan = () => ({ ...plan, steps: steps.listAll(), notes: [...notes] });
     const context = {
@@ -50659,11 +50725,9 @@ async function executeInOrder({ facts, plan }, lock, outcome, options) {
         if (outcome.failures.length > 0 || options.signal.aborted)
             break;
         const running = steps.start(step);
-        options.progress(currentPlan());
         const held = await lock.verify();
         const result = held.ok ? await executeStep(step, context) : held;
         steps.finish(running, result);
-        options.progress(currentPlan());
         if (!result.ok)
             outcome.fail({ kind: 'step', step, reason: result.reason });
     }
@@ -50745,7 +50809,7 @@ async function purgeKeys(context) {
             removed: former?.entry,
             signal: io.signal,
             assess: (clients) => access.assess(input, clients),
-            progress: (plan) => io.progress((0,invocation_context/* createReport */.LU)(context, [plan])),
+            progress: (plan, change) => io.progress(() => (0,invocation_context/* createReport */.LU)(context, [plan()]), { change }),
         };
         const purge = await io.during(`Observing ${name}`, () => assessPurge(options));
         const preview = (0,invocation_context/* createPreview */.Pw)(context, [purge.plan]);
@@ -50961,18 +51025,19 @@ async function recover_recover(context) {
     const { name } = declared.desired.cluster;
     await checkSource(context);
     return (0,clients/* withClients */.B)({ ...context, inputs: [declared] }, async (access) => {
-        let plan = null;
+        let report = null;
         const showWait = (waitsFor, waitLimit) => {
-            if (plan === null)
+            if (report === null)
                 io.wait?.(waitsFor, waitLimit);
             else
-                io.progress({ ...(0,invocation_context/* createReport */.LU)(context, [plan]), waitsFor, waitLimit });
+                io.progress(report, { waitsFor, waitLimit });
         };
         const clients = (0,leaderless/* skipLeaderless */.q)(access.clients(showWait));
         const observe = async (input, options) => assessRecovery(await access.assess(input, clients), options, clients);
         let assessment = await io.during(`Observing ${name}`, () => observe(declared, createRecoveryOptions(settings)));
         const { request } = assessment;
-        plan = (0,assess/* planAssessed */.nZ)(assessment);
+        const plan = (0,assess/* planAssessed */.nZ)(assessment);
+        report = () => (0,invocation_context/* createReport */.LU)(context, [plan]);
         const preview = (0,invocation_context/* createPreview */.Pw)(context, [plan]);
         if (settings.dryRun || plan.steps.length === 0 || io.signal.aborted)
             return { ...preview, cancelled: io.signal.aborted };
@@ -50993,9 +51058,9 @@ async function recover_recover(context) {
             assess: (input) => observe(input, request),
             signal: io.signal,
             retryTimeoutSeconds: settings.stepTimeout,
-            progress(current) {
-                plan = current;
-                io.progress((0,invocation_context/* createReport */.LU)(context, [plan]));
+            progress(current, change) {
+                report = () => (0,invocation_context/* createReport */.LU)(context, [current()]);
+                io.progress(report, { change });
             },
         }));
         const failures = result.failures.map((failure) => describeFailure(failure, assessment));
@@ -51612,9 +51677,9 @@ async function invoke(frontEnd) {
             onSecretFiles,
             during: (...args) => progress.during(...args),
             wait: (...args) => progress.wait(...args),
-            progress(current) {
-                progress.update(current);
-                checkRun?.progress(() => (0,publish/* checkRunOutput */.TN)(current, (0,manual/* messagesUrl */._j)()));
+            progress(current, news) {
+                progress.update(current, news);
+                checkRun?.progress(() => (0,publish/* checkRunOutput */.TN)({ ...current(), waitsFor: news.waitsFor ?? null }, (0,manual/* messagesUrl */._j)()));
             },
         };
         const report = await (0,dispatch/* run */.e)(settings, event, io);
@@ -51690,6 +51755,8 @@ __webpack_require__.d(__webpack_exports__, {
 var merge_effect = __webpack_require__(7897);
 // EXTERNAL MODULE: ./lib/adapters/github/reviewed-plan.js + 1 modules
 var reviewed_plan = __webpack_require__(67874);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(90727);
 // EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
@@ -51773,8 +51840,6 @@ function mayBeRepair({ desired, changes }, record) {
 
 // EXTERNAL MODULE: ./lib/core/plan/outline/goals.js
 var goals = __webpack_require__(2186);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(51549);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/origin.js
@@ -51982,7 +52047,7 @@ async function planFromHistory(context, base, history) {
     return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };
 }
 async function findUnapplied(context, base, history, own, plans) {
-    const planAt = (0,memoize/* memoizeByText */.F)(async (commit) => plansOf(await planFrom(context, () => commit, history)));
+    const planAt = (0,memoize/* memoizeByValue */.Z)(async (commit) => plansOf(await planFrom(context, () => commit, history)));
     const unfinished = [...new Set(history.flatMap((each) => each.unfinished))];
     const candidates = [...own];
     for (const commit of unfinished.slice(0, MAX_COMMITS_READ))
@@ -52178,17 +52243,15 @@ class Progress {
                 this.#stopTicking();
         }
     }
-    update(report) {
-        for (const { cluster, steps } of report.plan.clusters) {
-            for (const step of steps.filter(({ state }) => state !== 'to-come')) {
-                const key = `${cluster.name} ${step.number}`;
-                if (step.state !== 'running')
-                    this.#finishStep(key, step);
-                else if (this.#markAnnounced(key))
-                    this.#startStep(key, step, cluster.name, steps.length, report);
-            }
+    update(report, { change, waitsFor, waitLimit }) {
+        if (change !== undefined) {
+            const key = `${change.step.host} ${change.step.action}`;
+            if (change.step.state === 'running')
+                this.#startStep(key, change, report);
+            else
+                this.#finishStep(key, change.step);
         }
-        this.wait(report.waitsFor, report.waitLimit);
+        this.wait(waitsFor ?? null, waitLimit);
     }
     wait(text, limit) {
         if (text === null) {
@@ -52196,14 +52259,9 @@ class Progress {
             return;
         }
         this.#wait = { text, limit, since: this.#wait?.since ?? Date.now() };
-        if (this.#markAnnounced(text))
+        if (!this.#announced.has(text))
             this.#view.wait?.(text);
-    }
-    #markAnnounced(key) {
-        if (this.#announced.has(key))
-            return false;
-        this.#announced.add(key);
-        return true;
+        this.#announced.add(text);
     }
     #startTicking() {
         this.#phaseStart = Date.now();
@@ -52214,12 +52272,12 @@ class Progress {
         this.#wait = null;
         this.#view.tick(null);
     }
-    #startStep(key, step, cluster, plannedSteps, report) {
+    #startStep(key, { cluster, step, total: plannedSteps }, report) {
         const isFirstOfRun = this.#stepTotals.size === 0;
         const isFirstOfCluster = !this.#stepTotals.has(cluster);
         const endsWaitBetweenSteps = this.#runningSteps.size === 0 && this.#wait !== null;
         if (isFirstOfRun)
-            this.#view.begin?.(report);
+            this.#view.begin?.(report());
         if (isFirstOfCluster)
             this.#endPhase(`Checked ${cluster}`, true);
         else if (endsWaitBetweenSteps)
@@ -52230,10 +52288,9 @@ class Progress {
         this.#view.step?.(step, total);
     }
     #finishStep(key, step) {
-        const wasRunning = this.#runningSteps.delete(key);
-        if (!wasRunning)
+        this.#runningSteps.delete(key);
+        if (step.state === 'to-come')
             return;
-        this.#wait = null;
         this.#lastStepEnd = Date.now();
         const text = step.state === 'failed' ? `Failed step: ${(0,step_descriptions/* describeStep */.E)(step)}` : phaseEndedBy(step);
         if (text !== null)
@@ -52282,14 +52339,10 @@ class Progress {
 /* harmony export */   h: () => (/* binding */ status)
 /* harmony export */ });
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
-/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32789);
-/* harmony import */ var _core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81042);
-/* harmony import */ var _engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(10431);
-/* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39788);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91612);
-
-
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
+/* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39788);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(91612);
 
 
 
@@ -52297,7 +52350,7 @@ class Progress {
 
 function status(context, onAssessed) {
     const { inputs, fleets, io } = context;
-    return (0,_execution_clients_js__WEBPACK_IMPORTED_MODULE_4__/* .withClients */ .B)(context, async (access) => {
+    return (0,_execution_clients_js__WEBPACK_IMPORTED_MODULE_2__/* .withClients */ .B)(context, async (access) => {
         const clients = access.clients();
         const observedAt = new Date(clients.clock()).toISOString();
         const clusters = [];
@@ -52306,18 +52359,18 @@ function status(context, onAssessed) {
             const assess = async (probingClients) => {
                 const assessment = await access.assess(input, probingClients);
                 onAssessed?.(assessment);
-                if (!input.preview)
-                    mayRestart.set(input.desired.cluster.name, (0,_core_plan_next_apply_possible_restarts_js__WEBPACK_IMPORTED_MODULE_1__/* .listPossibleRestarts */ .O)((0,_engine_reconcile_assess_assess_js__WEBPACK_IMPORTED_MODULE_2__/* .factsOf */ .xS)(assessment).state));
                 return assessment;
             };
-            const reading = (0,_engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_3__/* .readStatus */ .r)(assess, clients);
+            const reading = (0,_engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__/* .readHealth */ .L)(assess, clients, { checksCandidates: true });
             const phase = `Observing ${input.desired.cluster.name}`;
-            clusters.push(await io.during(phase, () => unlessCancelled(reading, io.signal)));
+            const health = await io.during(phase, () => unlessCancelled(reading, io.signal));
+            clusters.push(health.status);
+            mayRestart.set(health.status.name, health.mayRestart);
         }
         const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
         const { inventory, commit: head } = fleets.head;
         return {
-            ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_5__/* .createReport */ .LU)(context, []),
+            ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_3__/* .createReport */ .LU)(context, []),
             isFinished: true,
             mayRestart,
             status: { version: 1, healthy, observedAt, inventory, head, clusters },
@@ -52325,7 +52378,7 @@ function status(context, onAssessed) {
     });
 }
 function unlessCancelled(work, signal) {
-    const cancelled = (0,node_util__WEBPACK_IMPORTED_MODULE_0__.aborted)(signal, work).then(() => Promise.reject(new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__/* .UserError */ .yo('The run was cancelled.')));
+    const cancelled = (0,node_util__WEBPACK_IMPORTED_MODULE_0__.aborted)(signal, work).then(() => Promise.reject(new _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo('The run was cancelled.')));
     return Promise.race([cancelled, work]);
 }
 
@@ -55124,12 +55177,13 @@ function startCandidateChecks(facts, clients) {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  L: () => (/* binding */ readHealth),
-  r: () => (/* binding */ readStatus)
+  L: () => (/* binding */ readHealth)
 });
 
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/plan-next-apply.js + 1 modules
 var plan_next_apply = __webpack_require__(92278);
+// EXTERNAL MODULE: ./lib/core/plan/next-apply/possible-restarts.js
+var possible_restarts = __webpack_require__(81042);
 // EXTERNAL MODULE: ./lib/core/preflight/scope.js + 2 modules
 var scope = __webpack_require__(38500);
 // EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
@@ -55504,10 +55558,10 @@ function checkSettings(facts) {
     return (0,settings/* findOutdatedSettings */.z)(facts).map((found) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromAdvice */.tE)('settings-outdated', found.hosts, (0,finding/* findingToAdvice */.hr)(found))));
 }
 
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/operations/refusal.js
 var operations_refusal = __webpack_require__(35566);
-// EXTERNAL MODULE: ./lib/core/state/memoize.js
-var memoize = __webpack_require__(21809);
 ;// CONCATENATED MODULE: ./lib/core/status/host-problems.js
 
 
@@ -56021,7 +56075,7 @@ function evaluateStatus(input, state, evidence, candidates) {
     const errors = problems.filter(({ severity }) => severity === 'error');
     const warnings = problems.filter(({ severity }) => severity === 'warning');
     const declaredHosts = cluster.valid ? facts.hosts.filter(({ entry }) => !entry.leaving) : [];
-    return {
+    const status = {
         name: cluster.name,
         healthy,
         ...(situation !== null && { situation: situation.kind }),
@@ -56030,6 +56084,7 @@ function evaluateStatus(input, state, evidence, candidates) {
         candidates: candidates.map((each) => (0,status_candidates/* toPublishedCandidate */.Du)(each, evidence)),
         problems: [...errors, ...warnings].map(fault/* toStatusProblem */.BM),
     };
+    return { status, apply };
 }
 function findProblems(facts, readings, evidence, apply) {
     const { cluster } = facts.state.desired;
@@ -56129,10 +56184,7 @@ var shared_queries = __webpack_require__(65578);
 
 
 
-async function readStatus(assess, clients) {
-    const { status } = await readHealth(assess, clients, { checksCandidates: true });
-    return status;
-}
+
 async function readHealth(assess, clients, { checksCandidates = false } = {}) {
     const { assessment, datastores: probed } = await (0,leaderless/* assessWithDatastores */.P)(assess, clients);
     const { input, intent, observed } = assessment;
@@ -56152,7 +56204,9 @@ async function readHealth(assess, clients, { checksCandidates = false } = {}) {
     const evidence = { ...databases, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
     const replacements = candidates && (0,lost_hosts_replacements/* chooseReplacements */.B)(facts, candidates);
     const state = (0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed: { ...observed, replacements, exitLines } });
-    return { facts, evidence, status: evaluateStatus(input, state, evidence, candidates ?? []) };
+    const { status, apply } = evaluateStatus(input, state, evidence, candidates ?? []);
+    const mayRestart = input.preview ? [] : (0,possible_restarts/* listPossibleRestarts */.O)({ ...state, intent }, apply.simulated);
+    return { facts, evidence, status, mayRestart };
 }
 async function read_status_readLock({ members }, clients) {
     const lock = await clients.cluster.lockState(members.apiServers);

@@ -121,8 +121,7 @@ it('the core has no mutable collection at module level', () => {
       .filter(([, name]) => new RegExp(String.raw`\b${name}(?:${write})`).test(code))
       .map(([, name]) => `${path}: ${name}`);
   });
-  // This one memoizes a pure function of its key.
-  expect(mutable).toEqual(['core/fleet/discovery/find-role-groups.ts: rankedGroups']);
+  expect(mutable).toEqual([]);
 });
 
 it('only the Action reads inputs through the Actions toolkit', () => {

@@ -1,10 +1,11 @@
 // npm run bench: measures plans and an apply through the bundle, including process start-up.
 // `npm run bench -- planning` leaves out the cases on hosts. See docs/development/performance.md.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { Vault } from 'ansible-vault';
 import { benchFleet } from './bench-fleet.mjs';
 import { benchObservations } from './bench-observations.mjs';
 import { benchRestart } from './bench-restart.mjs';
@@ -14,27 +15,32 @@ if (!['all', 'planning'].includes(part)) throw new Error('usage: bench.mjs [plan
 
 const RUNS = 5;
 const bundle = fileURLToPath(new URL('../../dist/index.js', import.meta.url));
+const vitest = fileURLToPath(new URL('../../node_modules/vitest/vitest.mjs', import.meta.url));
+const growth = fileURLToPath(new URL('../vitest.growth.config.ts', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'fleet-bench-'));
 const env = { PATH: process.env.PATH, HOME: folder, LC_ALL: 'C.UTF-8' };
 const git = (...args) =>
   execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: folder, env });
+
+/** As in k3s-ansible's sample inventory. */
+const API_ENDPOINT = `    api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"\n`;
 
 const address = (at) => `198.18.${at >> 8}.${at & 255}`;
 
 /** Commits an inventory, and returns the commit. */
 function commit(inventory) {
   writeFileSync(join(folder, 'hosts.yml'), inventory);
-  git('add', 'hosts.yml');
+  git('add', '.');
   git('commit', '--quiet', '--message', 'Edit the inventory');
   return git('rev-parse', 'HEAD').toString().trim();
 }
 
 /** A cluster of `size` hosts in role groups, of which those with the given indexes are servers. */
-function roleGroups(size, servers) {
+function roleGroups(size, servers, variables = '') {
   const host = (at) => `        node-${at}:\n          ansible_host: ${address(at)}\n`;
   const group = (name, hosts) => `    ${name}:\n      hosts:\n${hosts.map(host).join('')}`;
   const agents = [...Array(size).keys()].filter((at) => !servers.includes(at));
-  return `k3s_cluster:\n  vars:\n    fleet_role_enabled: true\n  children:\n${group('server', servers)}${group('agent', agents)}`;
+  return `k3s_cluster:\n  vars:\n    fleet_role_enabled: true\n${variables}  children:\n${group('server', servers)}${group('agent', agents)}`;
 }
 
 /** A cluster of `size` Compose hosts in the collection's layout. The first three are servers. */
@@ -78,10 +84,32 @@ function measure(...cases) {
 }
 
 /** Commits a cluster and an edit of its servers, and returns the case that plans that edit. */
-function plan(title, size, servers, expected = 'Promote node-3', status = 0) {
-  commit(roleGroups(size, [0, 1, 2]));
-  commit(roleGroups(size, servers));
+function plan(title, size, servers, { expected = 'Promote node-3', status = 0, variables } = {}) {
+  commit(roleGroups(size, [0, 1, 2], variables));
+  commit(roleGroups(size, servers, variables));
   return { title, command: [process.execPath, bundle, 'plan', '--base-ref', 'HEAD~1'], expected, status };
+}
+
+/** The case in which Ansible lists the inventory that was committed last. */
+function listing(name) {
+  const command = ['ansible-inventory', '-i', 'hosts.yml', '--list'];
+  return { title: `\`ansible-inventory --list\`, ${name}`, command, expected: 'node-999' };
+}
+
+/** Commits a cluster in which each host has an encrypted file, and returns the case that edits its inventory. */
+function moveWithVault(size) {
+  const vault = new Vault({ password: 'bench' });
+  writeFileSync(join(folder, '.git/vault-password'), 'bench');
+  mkdirSync(join(folder, 'host_vars'), { recursive: true });
+  for (let at = 0; at < size; at++)
+    writeFileSync(join(folder, `host_vars/node-${at}.yml`), vault.encryptSync(`backup_password: example-${at}\n`));
+  commit(roleGroups(size, [0, 1, 2]));
+  const move = ['move', 'node-2', 'node-3', '--dry-run', '--vault-password-file', '.git/vault-password'];
+  return {
+    title: `\`move\`, ${size} Vault files`,
+    command: [process.execPath, bundle, ...move],
+    expected: 'Promote node-3',
+  };
 }
 
 /** Commits a cluster and the edit that enables fleet-role, and returns the case that plans a restart of every container. */
@@ -106,27 +134,33 @@ try {
     plan('Move a server, 30 hosts', 30, [0, 1, 3]),
   );
   measure(plan('Move a server, 500 hosts', 500, [0, 1, 3]));
-  const [large, ansible] = measure(plan('Move a server, 1,000 hosts', 1000, [0, 1, 3]), {
-    title: '`ansible-inventory --list`, 1,000 hosts',
-    command: ['ansible-inventory', '-i', 'hosts.yml', '--list'],
-    expected: 'node-999',
-  });
-  measure(plan('Move the bootstrap server, 1,000 hosts', 1000, [1, 2, 3]));
+  const [large, ansible] = measure(plan('Move a server, 1,000 hosts', 1000, [0, 1, 3]), listing('1,000 hosts'));
+  const [first, ansibleAgain] = measure(
+    plan('Move the bootstrap server, 1,000 hosts and a template', 1000, [1, 2, 3], { variables: API_ENDPOINT }),
+    listing('the same inventory'),
+  );
   const [hundred, thousand] = measure(
     adoption('Adopt with a rollout, 100 hosts', 100),
     adoption('Adopt with a rollout, 1,000 hosts', 1000),
   );
-  const [refused] = measure(plan('Refuse 10,000 hosts', 10_000, [0, 1, 3], 'has 10000 hosts', 1));
+  const [refused] = measure(plan('Refuse 10,000 hosts', 10_000, [0, 1, 3], { expected: 'has 10000 hosts', status: 1 }));
+  const [tenFiles] = measure(moveWithVault(10));
+  const [hundredFiles] = measure(moveWithVault(100));
   console.log();
   limit('CPU time for the help relative to Node.js alone', help.cpu / node.cpu, 5);
   limit('CPU time for 30 hosts relative to the help', small.cpu / help.cpu, 8);
   limit('Wall time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.75);
   limit('CPU time for 1,000 hosts relative to Ansible', large.cpu / ansible.cpu, 1.1);
+  limit('Wall time for the bootstrap server relative to Ansible', first.seconds / ansibleAgain.seconds, 0.9);
+  limit('CPU time for 100 Vault files relative to 10', hundredFiles.cpu / tenFiles.cpu, 3);
   limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);
   limit('CPU time to refuse 10,000 hosts relative to a move in 1,000', refused.cpu / large.cpu, 2.5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
   for (const [title, ratio] of Object.entries(await benchObservations()))
     limit(`Host observations for 60 hosts relative to 6 (${title})`, ratio, 12);
+  console.log('\n| Case | Small | Large | Ratio |\n| --- | --- | --- | --- |');
+  if (spawnSync(process.execPath, [vitest, 'run', '--config', growth], { stdio: 'inherit' }).status !== 0)
+    process.exitCode = 1;
   if (part === 'planning') {
     console.log('The fleet cases were left out.');
   } else if (spawnSync('docker', ['info']).status === 0) {

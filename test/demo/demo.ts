@@ -40,7 +40,7 @@ test('the demo', async () => {
   showHosts(session.state, start);
 
   announce('2. The pull request is merged.');
-  show(await runJob(github.mergeWithoutJob('move')));
+  show(await runJob(github.mergeWithoutJob('move')), { paragraphs: 0 });
   showHosts(session.state, start);
 
   announce('3. A push moves the server from mini4 to mini5, where k3s crashes.');

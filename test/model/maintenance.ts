@@ -9,7 +9,7 @@ import type { Intent, MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { Clients, CommandRequest } from '#engine/reconcile/clients.js';
 import { applyCluster } from '#engine/reconcile/executor/execute.js';
 import { observe } from '#engine/reconcile/observe/observe-cluster.js';
-import { readStatus } from '#engine/reconcile/status/read-status.js';
+import { readStatus } from '../helpers/read-status.js';
 import { advance, type Hooks, Simulation } from './clients.js';
 import { restart } from './events.js';
 import { isHealthy, k3sOf, machineOf, type State, votersOf, withMachine, withNode } from './fleet.js';

@@ -3,13 +3,12 @@ import type { FleetRoleCommand } from '#core/operations/remedy.js';
 import { failed, OK } from '#core/operations/step-result.js';
 import { type Base, NO_BASE, type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
 import { makePlan } from '#core/plan/make-plan.js';
-import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import type { RunReport } from '#core/report/run-report.js';
 import { computeVerdict } from '#core/report/verdict.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import type { ClusterStatus } from '#core/status/status-json.js';
-import { type Assessment, assess, factsOf } from '#engine/reconcile/assess/assess.js';
+import { assess } from '#engine/reconcile/assess/assess.js';
 import type { Clients } from '#engine/reconcile/clients.js';
 import { checkDrift } from '#engine/reconcile/drift/check-drift.js';
 import type { ApplyResult } from '#engine/reconcile/executor/apply-options.js';
@@ -18,7 +17,7 @@ import { findReplacements } from '#engine/reconcile/lost-hosts/replacements.js';
 import { skipLeaderless } from '#engine/reconcile/observe/leaderless.js';
 import { planWithPreflight } from '#engine/reconcile/preflight/run-checks.js';
 import { assessRecovery } from '#engine/reconcile/recovery/gather-evidence.js';
-import { readStatus } from '#engine/reconcile/status/read-status.js';
+import { readHealth } from '#engine/reconcile/status/read-status.js';
 import type { Fleets } from '#engine/revisions/read-fleets.js';
 import { planOf, reportOf } from '../core/report/builders.js';
 import { runBothPasses } from './apply-and-upgrade.js';
@@ -198,12 +197,11 @@ export class World {
 
   async status(hooks: Hooks = {}): Promise<ClusterStatus> {
     const run = await this.#begin({ mode: 'status' }, await this.history.at(this.history.head), hooks);
-    let assessment: Assessment;
-    const status = await readStatus(async (probing) => {
-      assessment = await run.assess(run.input, probing);
-      return assessment;
-    }, run.clients);
-    const mayRestart = new Map([[status.name, listPossibleRestarts(factsOf(assessment).state)]]);
+    const health = await readHealth((probing) => run.assess(run.input, probing), run.clients, {
+      checksCandidates: true,
+    });
+    const { status } = health;
+    const mayRestart = new Map([[status.name, health.mayRestart]]);
     this.#readAdvice(reportOf(planOf({ mode: 'status' }), { status: { clusters: [status] }, mayRestart }));
     const errors = status.problems.filter(({ severity }) => severity === 'error');
     this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);

@@ -1,7 +1,7 @@
+import { memoizeByValue } from '#core/cache/memoize.js';
 import type { Logger } from '#core/messages/logger.js';
 import type { Annotation } from '#core/report/formats/annotations.js';
 import type { Verdict } from '#core/report/verdict.js';
-import { memoizeByText } from '#core/state/memoize.js';
 import { completeCheckRun, type OpenCheckRun } from './abandoned-check-run.js';
 import { describeApiError, isDenied } from './api-errors.js';
 import type { GitHub } from './client.js';
@@ -186,7 +186,7 @@ export function createCheckRunReader(
   github: GitHub,
   { owner, repo }: Pick<CheckRunTarget, 'owner' | 'repo'>,
 ): ListCheckRuns {
-  return memoizeByText((ref) =>
+  return memoizeByValue((ref) =>
     github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }),
   );
 }

@@ -3,9 +3,9 @@
 
 import { parseDocument } from 'yaml';
 import { branchName } from '#adapters/git/refs.js';
+import { memoizeByValue } from '#core/cache/memoize.js';
 import { type CommitFiles, normalizePath } from '#core/inventory/paths.js';
 import type { MergeEffect } from '#core/report/run-report.js';
-import { memoizeByText } from '#core/state/memoize.js';
 import { type PushFilter, passesFilter } from './push-filter.js';
 
 interface Step {
@@ -90,7 +90,7 @@ async function readWorkflows(
   return workflows.filter(({ inventories }) => inventories.length === 0 || inventories.includes(path));
 }
 
-const parseOnce = memoizeByText(parseWorkflow);
+const parseOnce = memoizeByValue(parseWorkflow);
 
 function parseWorkflow(text: string): Workflow {
   try {

@@ -107,12 +107,11 @@ async function publishCheckRun(
 ): Promise<void> {
   const reportKind = COMMANDS[report.plan.mode].report;
   const annotations = annotate && reportKind !== 'explanation' ? buildAnnotations(report.plan, report.testMerge) : [];
-  let output = checkRunOutput(report, docs);
-  if (stateRecords !== undefined) output = { ...output, text: stateRecords };
   // The apply after the merge reads this record, to see which changes were reviewed.
-  if (reportKind === 'proposal' && pullRequest !== undefined)
-    output = { ...output, text: recordPlan(report, pullRequest) };
-  await checkRun?.close({ output, annotations, conclusion });
+  const text = reportKind === 'proposal' && pullRequest !== undefined ? recordPlan(report, pullRequest) : stateRecords;
+  const replaced = text === undefined ? {} : { text };
+  // Without a check run, its text is not rendered.
+  await checkRun?.close({ output: { ...checkRunOutput(report, docs), ...replaced }, annotations, conclusion });
   const url = checkRun?.url ?? null;
   if (url === null && isOnRunner()) annotateLines(logger, annotations);
 }
@@ -191,6 +190,7 @@ async function writeOutputsAndSummary(
   logger: Logger,
   outputs: Omit<Outputs, 'summary'>,
 ): Promise<void> {
+  if (!isOnRunner() && !process.env.GITHUB_OUTPUT && !process.env.GITHUB_STEP_SUMMARY) return;
   const render = (bytes: number): string => `## fleet-role ${heading}\n\n${markdown(bytes - HEADING_BYTES)}\n`;
   const full = render(LIMITS.jobSummary);
   const isTooLarge = isOnRunner() && Buffer.byteLength(full) > SUMMARY_OUTPUT_BYTES;

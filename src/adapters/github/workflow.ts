@@ -1,5 +1,6 @@
 import { context } from '@actions/github';
 import { branchName } from '#adapters/git/refs.js';
+import { memoizeByValue } from '#core/cache/memoize.js';
 import type { Logger } from '#core/messages/logger.js';
 import { messagesUrl } from '#core/messages/manual.js';
 import { commandFor } from '#core/messages/option-names.js';
@@ -9,7 +10,6 @@ import { escapeProse } from '#core/report/formats/escape.js';
 import type { Failure, RunReport } from '#core/report/run-report.js';
 import { isUnchanged } from '#core/report/select-findings.js';
 import type { Settings } from '#core/settings/settings.js';
-import { memoizeByText } from '#core/state/memoize.js';
 import type { OpenCheckRun } from './abandoned-check-run.js';
 import { describeApiError } from './api-errors.js';
 import { CheckRun, createCheckRunReader } from './check-run.js';
@@ -94,7 +94,7 @@ export function connectWorkflow(
       reviews.set(commits[0], review);
       return review;
     },
-    listEarlierRuns: memoizeByText(async (ref) => {
+    listEarlierRuns: memoizeByValue(async (ref) => {
       try {
         return readEarlierRuns(await listCheckRuns(ref), [settings.inventory]);
       } catch (error) {

@@ -1,6 +1,6 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
-import { memoize } from '#core/state/memoize.js';
 import { addDisruptionWarnings } from './advice/disruption-warnings.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';

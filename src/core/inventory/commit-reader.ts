@@ -1,5 +1,6 @@
 import { Vault } from 'ansible-vault';
 import { isMap } from 'yaml';
+import { memoizeByValue } from '#core/cache/memoize.js';
 import { option } from '#core/messages/option-names.js';
 import type { Problem } from '#core/messages/problem.js';
 import { credentialIn, credentialsIn } from './credentials.js';
@@ -33,6 +34,11 @@ const NO_SOPS: SopsDecrypter = () => ({ failure: 'sops is not available. Store t
 /** The limit for all files together. Parsing this much takes several seconds. */
 const MAX_TOTAL_BYTES = 4 * 1024 * 1024;
 
+/** Deriving a key is slow on purpose, and a command reads the same envelopes in several commits or drafts. */
+const decrypterFor = memoizeByValue((password: string) =>
+  memoizeByValue((envelope: string) => new Vault({ password }).decryptSync(envelope, undefined) ?? ''),
+);
+
 /** Reads and decrypts one commit's files. Variables files are cached across candidate inventories. */
 export class CommitReader {
   /** By path. */
@@ -52,6 +58,8 @@ export class CommitReader {
   readonly #lines = new Map<string, readonly string[]>();
   readonly #budget = new Budget();
   #bytes = 0;
+  /** Once the files together are too big, every further file has this same problem. */
+  #exhausted: Problem | null = null;
 
   /**
    * `password` is the Ansible Vault password. `paths` lists all requested files, including symbolic links, which have
@@ -71,6 +79,7 @@ export class CommitReader {
 
   /** Passes a file's text to `read`. Returns the decoding or parsing problem, or null on success. */
   read(path: string, read: (text: string, budget: Budget) => void): Problem | null {
+    if (this.#exhausted !== null) return this.#exhausted;
     try {
       const bytes = this.#files.get(path);
       if (bytes === undefined)
@@ -94,7 +103,9 @@ export class CommitReader {
           ? new InventoryParseError('too-big', 'the file is nested too deeply. Reduce the nesting', null)
           : error;
       if (!(known instanceof InventoryParseError)) throw error;
-      return this.problemIn(path, known);
+      const problem = this.problemIn(path, known);
+      if (this.#bytes > MAX_TOTAL_BYTES || this.#budget.isSpent) this.#exhausted = problem;
+      return problem;
     }
   }
 
@@ -196,7 +207,7 @@ export class CommitReader {
       throw new InventoryParseError('vault-locked', message, null);
     }
     try {
-      return new Vault({ password: this.#password }).decryptSync(envelope, undefined) ?? '';
+      return decrypterFor(this.#password)(envelope);
     } catch {
       throw new InventoryParseError(
         'vault-locked',

@@ -12,6 +12,7 @@
 //   ItemAccess   Primary {[Filters] or .name}
 //   Primary      a literal, a list, {}, a name or (Conditional)
 
+import { memoizeByValue } from '#core/cache/memoize.js';
 import { CONVERSIONS, type Conversion } from './filters.js';
 import { InputError, type Quoting, quoting } from './quoting.js';
 import { isValueMap, show, type Value, Vaulted } from './value.js';
@@ -108,15 +109,26 @@ interface Token {
   readonly symbol?: string;
 }
 
+/** Finds the token at a position of a text, and keeps it: a group's template is evaluated for each of its hosts. */
+const tokensOf = memoizeByValue((text: string) =>
+  memoizeByValue((position: number): Token | null => {
+    TOKEN.lastIndex = position;
+    const match = TOKEN.exec(text);
+    return match === null ? null : { ...match.groups, length: match[0].length };
+  }),
+);
+
 /** Parses and evaluates one `{{ … }}` expression in a single pass. */
 class Expression {
   readonly #text: string;
   readonly #host: string;
   readonly #scope: TemplateScope;
+  readonly #tokenAt: (position: number) => Token | null;
   #position = 0;
 
   constructor(text: string, host: string, scope: TemplateScope) {
     this.#text = text.trim();
+    this.#tokenAt = tokensOf(this.#text);
     this.#host = host;
     this.#scope = scope;
   }
@@ -134,9 +146,7 @@ class Expression {
   }
 
   #peek(): Token | null {
-    TOKEN.lastIndex = this.#position;
-    const match = TOKEN.exec(this.#text);
-    return match === null ? null : { ...match.groups, length: match[0].length };
+    return this.#tokenAt(this.#position);
   }
 
   /** Consumes the next token if it is this symbol or keyword. */

@@ -74,6 +74,10 @@ export class InventoryParseError<T extends string = string> extends InputError<T
 export class Budget {
   #remaining = 600_000;
 
+  get isSpent(): boolean {
+    return this.#remaining < 0;
+  }
+
   /** Throws an InventoryParseError (`too-big`) when the budget is exhausted. */
   spend(tokens: number, line: number | null): void {
     this.#remaining -= tokens;

@@ -1,14 +1,14 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import type { Step } from '#core/operations/step.js';
 import { isAboutToAdopt } from '#core/state/adoption.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
-import { memoize } from '#core/state/memoize.js';
 import { type NextSteps, stop } from './host-plan.js';
 import { nextSteps } from './next-steps.js';
 import type { PlannedStep, Voters } from './planned-step.js';
-import { simulateAgentRestarts } from './prediction/agent-restart-shortcut.js';
-import { predict } from './prediction/predict-step.js';
+import { type Simulation, simulateAgentRestarts } from './prediction/agent-restart-shortcut.js';
+import { predict, predictTogether } from './prediction/predict-step.js';
 import { isAboutToRewind } from './recovery/rewind.js';
 
 // Computes all steps of a plan by simulating a run. An apply proceeds in rounds: it asks `nextSteps`, executes those
@@ -17,7 +17,7 @@ import { isAboutToRewind } from './recovery/rewind.js';
 /** No real change needs this many steps. Exceeding the limit means that `nextSteps` and `predict` disagree. */
 const MAX_STEPS_PER_HOST = 60;
 
-interface SimulatedRun {
+export interface SimulatedRun {
   readonly steps: readonly PlannedStep[];
   /** The changes that are refused in the last round. */
   readonly refused: readonly Refusal[];
@@ -40,7 +40,8 @@ export function planSteps(start: ClusterState): SimulatedRun {
   /** Where a run that is all or nothing ends if anything is refused. */
   let heldBack = isAllOrNothing(state) ? { steps: [...steps], end: state } : null;
   while (next.steps.length > 0) {
-    const simulated = simulateAgentsQuickly(next.steps, state) ?? simulateRound(next.steps, state);
+    const restarts = simulateAgentRestarts(state, next.steps);
+    const simulated = restarts === null ? simulateRound(next.steps, state) : withSameVoters(state, restarts);
     for (const { step, voters } of simulated.steps) {
       steps.push({ ...step, number: steps.length + 1, voters, state: 'to-come' });
     }
@@ -87,6 +88,9 @@ function throwIfEndless(steps: readonly Step[], { desired }: ClusterState): void
 }
 
 function simulateRound(round: readonly Step[], start: ClusterState): SimulatedSteps {
+  // When the first server moves, a round rewrites the join URL of every host, and needs no state for each of them.
+  if (round.every(({ action }) => action === 'write-join-url'))
+    return withSameVoters(start, { steps: round, end: predictTogether(round, start) });
   let state = start;
   const steps = round.map((step) => {
     const { after, voters } = simulateStep(step, state);
@@ -96,16 +100,10 @@ function simulateRound(round: readonly Step[], start: ClusterState): SimulatedSt
   return { steps, end: state };
 }
 
-/**
- * A shortcut for speed, which yields the same steps as `simulateRound` would over many rounds. If `round` begins the
- * restarts of a series of agents, as in the upgrade of a large cluster, it simulates that series. Otherwise it is null.
- */
-function simulateAgentsQuickly(round: readonly Step[], start: ClusterState): SimulatedSteps | null {
-  const restarts = simulateAgentRestarts(start, round);
-  if (restarts === null) return null;
-  // The restart of an agent changes no voter, so the voters are computed once for all these steps.
-  const voters = compareVoters(start, restarts.end);
-  return { steps: restarts.steps.map((step) => ({ step, voters })), end: restarts.end };
+/** For steps of which none changes a voter, so that the voters are computed once. */
+function withSameVoters(start: ClusterState, { steps, end }: Simulation): SimulatedSteps {
+  const voters = compareVoters(start, end);
+  return { steps: steps.map((step) => ({ step, voters })), end };
 }
 
 /** The predicted state after a step, and the voters before and after it. */

@@ -1,7 +1,7 @@
+import { memoize } from '#core/cache/memoize.js';
 import { isObserved, mayBeServer } from './etcd/voters.js';
 import type { Facts } from './facts.js';
 import { type HostFacts, isUnprovisionedServer } from './host-facts.js';
-import { memoize } from './memoize.js';
 import type { Member } from './observed/cluster.js';
 import { runOf } from './run-kind.js';
 

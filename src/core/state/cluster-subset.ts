@@ -1,8 +1,8 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { ClusterState } from './cluster-state.js';
 import { hostsNamed } from './desired.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { memoize } from './memoize.js';
 import type { NodeObservation } from './observed/cluster.js';
 import type { HostObservation } from './observed/host.js';
 import { known } from './observed/known.js';

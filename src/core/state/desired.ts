@@ -1,6 +1,6 @@
+import { memoize } from '#core/cache/memoize.js';
 import { type HostPairs, projectOf } from '#core/fleet/diff/host-pairs.js';
 import type { Cluster, Host } from '#core/fleet/fleet.js';
-import { memoize } from './memoize.js';
 import type { Unreachable } from './observed/host.js';
 
 // The desired state of one cluster: its hosts as the inventory declares them, before and after the edit that a run

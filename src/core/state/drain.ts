@@ -1,5 +1,5 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Facts } from './facts.js';
-import { memoize } from './memoize.js';
 
 /**
  * The hosts that `fleet-role drain` has taken out of service, and `uncordon` has not returned yet. They may still be

@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import { type Host, ROLES } from '#core/fleet/fleet.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import type { ClusterState } from './cluster-state.js';
@@ -6,7 +7,6 @@ import { Members } from './etcd/members.js';
 import { HostFacts } from './host-facts.js';
 import { JoinUrls } from './join-urls/current-urls.js';
 import { withoutUnusableHosts } from './lost-hosts/unusable-hosts.js';
-import { memoize } from './memoize.js';
 import {
   assumeMapping,
   listUncheckedNames,

@@ -33,7 +33,7 @@ export function evaluateStatus(
   state: ClusterState,
   evidence: StatusEvidence,
   candidates: readonly CheckedCandidate[],
-): ClusterStatus {
+): { readonly status: ClusterStatus; readonly apply: NextApply } {
   const facts = new Facts(state);
   const { cluster } = state.desired;
   const enabled = cluster.isEnabled === true && !input.preview;
@@ -58,7 +58,7 @@ export function evaluateStatus(
   const errors = problems.filter(({ severity }) => severity === 'error');
   const warnings = problems.filter(({ severity }) => severity === 'warning');
   const declaredHosts = cluster.valid ? facts.hosts.filter(({ entry }) => !entry.leaving) : [];
-  return {
+  const status = {
     name: cluster.name,
     healthy,
     ...(situation !== null && { situation: situation.kind }),
@@ -67,6 +67,7 @@ export function evaluateStatus(
     candidates: candidates.map((each) => toPublishedCandidate(each, evidence)),
     problems: [...errors, ...warnings].map(toStatusProblem),
   };
+  return { status, apply };
 }
 
 function findProblems(

@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import { listsNoServer } from '#core/diagnosis/outage/former-servers.js';
 import { createHostProblemCheck, diagnoseCluster, findRootCause } from '#core/diagnosis/views/status.js';
 import { withCause } from '#core/operations/advice.js';
@@ -6,7 +7,6 @@ import { checkCommandDeadline } from '#core/plan/restart/maintenance/unfinished.
 import { findSqliteServers, mayBeServer } from '#core/state/etcd/voters.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
-import { memoize } from '#core/state/memoize.js';
 import { errorFromAdvice, type Fault } from './fault.js';
 import type { ClusterReadings } from './status-json.js';
 

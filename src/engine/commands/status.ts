@@ -9,12 +9,11 @@
 
 import { aborted } from 'node:util';
 import { UserError } from '#core/messages/errors.js';
-import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import type { RunReport } from '#core/report/run-report.js';
 import type { ClusterStatus } from '#core/status/status-json.js';
-import { type Assessment, factsOf } from '#engine/reconcile/assess/assess.js';
+import type { Assessment } from '#engine/reconcile/assess/assess.js';
 import type { Clients } from '#engine/reconcile/clients.js';
-import { readStatus } from '#engine/reconcile/status/read-status.js';
+import { readHealth } from '#engine/reconcile/status/read-status.js';
 import { withClients } from './execution/clients.js';
 import { type CommandContext, createReport } from './invocation/context.js';
 
@@ -30,12 +29,13 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
       const assess = async (probingClients: Clients): Promise<Assessment> => {
         const assessment = await access.assess(input, probingClients);
         onAssessed?.(assessment);
-        if (!input.preview) mayRestart.set(input.desired.cluster.name, listPossibleRestarts(factsOf(assessment).state));
         return assessment;
       };
-      const reading = readStatus(assess, clients);
+      const reading = readHealth(assess, clients, { checksCandidates: true });
       const phase = `Observing ${input.desired.cluster.name}`;
-      clusters.push(await io.during(phase, () => unlessCancelled(reading, io.signal)));
+      const health = await io.during(phase, () => unlessCancelled(reading, io.signal));
+      clusters.push(health.status);
+      mayRestart.set(health.status.name, health.mayRestart);
     }
     const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
     const { inventory, commit: head } = fleets.head;

@@ -3,9 +3,9 @@
 import { dirname } from 'node:path';
 import { locate } from '#adapters/git/location.js';
 import { type ListEarlierRuns, type ListedCheckRun, readEarlierRuns } from '#adapters/github/earlier-runs.js';
+import { memoizeByValue } from '#core/cache/memoize.js';
 import { messageOf } from '#core/messages/errors.js';
 import type { Logger } from '#core/messages/logger.js';
-import { memoizeByText } from '#core/state/memoize.js';
 import { Checkout } from '#workstation/inventory-editor/checkout.js';
 import { api, locateOrigin } from './github-cli.js';
 
@@ -15,7 +15,7 @@ const LIMIT_SECONDS = 5;
 export function listRunsWithGh(repository: string | null, logger: Logger): ListEarlierRuns {
   let deadline: AbortSignal | undefined;
   let origin: ReturnType<typeof locateOrigin> | undefined;
-  const listCheckRuns = memoizeByText(async (commit) => {
+  const listCheckRuns = memoizeByValue(async (commit) => {
     deadline ??= AbortSignal.timeout(LIMIT_SECONDS * 1000);
     origin ??= locateOrigin(new Checkout(dirname(locate(repository, process.env).at)));
     const path = `repos/${origin.name}/commits/${commit}/check-runs?filter=all&per_page=100`;

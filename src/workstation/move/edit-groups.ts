@@ -58,6 +58,17 @@ export async function relocate(draft: Draft, relocations: readonly Relocation[])
   removeOldEntries(draft, oldEntries, reused);
   for (const relocation of relocations) draft.instructions.push(describeRelocation(draft, relocation, relocations));
   await draft.reread();
+  if (draft.blockers.size === 0) for (const relocation of relocations) blockRepeats(draft, relocation);
+}
+
+/** A second entry in the same group is left to the operator, because its file may be another environment's. */
+function blockRepeats(draft: Draft, { host, leaves, joins }: Relocation): void {
+  for (const group of leaves.filter((name) => !joins.some((each) => each.group === name))) {
+    const repeat = draft.after.inventory.groups.get(group)?.hosts.get(host);
+    if (repeat === undefined) continue;
+    draft.blockers.add(`The group ${group} lists ${host} a second time, in ${repeat.file}.`);
+    draft.instructions.push(`Also remove ${host} from ${group} in ${repeat.file}, but keep its variables.`);
+  }
 }
 
 function copyOldEntries(draft: Draft, relocations: readonly Relocation[]): readonly OldEntry[] {

@@ -4,7 +4,7 @@ import { known, unknown } from '#core/state/observed/known.js';
 import { NO_LEFTOVER_KEYS } from '#core/state/purge-keys.js';
 import { observe } from '#engine/reconcile/observe/observe-cluster.js';
 import { assessPurge, executePurge } from '#engine/reconcile/purge-keys.js';
-import { readStatus } from '#engine/reconcile/status/read-status.js';
+import { readStatus } from '../../helpers/read-status.js';
 import { Simulation } from '../../model/clients.js';
 import { powerOff } from '../../model/events.js';
 import { withMachine } from '../../model/fleet.js';

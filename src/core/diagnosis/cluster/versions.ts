@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import {
   isNewerMinor,
   isOlderThan,
@@ -13,7 +14,6 @@ import { APPLY } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
-import { memoize } from '#core/state/memoize.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { adviseDowngradeOf, findUpgradeFaults, findUpgradeIssues } from '#core/state/upgrade/faults.js';
 import { serverVersions } from '#core/state/upgrade/out-of-turn.js';

@@ -5,6 +5,7 @@
 // or an ancestor's mentions k3s, and generic otherwise. Specific groups outrank generic ones, unless the inventory
 // shows that the generic group's hosts run k3s too.
 
+import { memoize } from '#core/cache/memoize.js';
 import type { Inventory } from '#core/inventory/inventory.js';
 import type { Role } from '../fleet.js';
 import { isGlobal } from '../variables.js';
@@ -17,13 +18,11 @@ import {
   parseRoleGroupName,
 } from './group-names.js';
 
-const rankedGroups = new WeakMap<Inventory, readonly string[]>();
+const rankedGroups = memoize(rankRoleGroups);
 
 /** The groups for a role under `scope`, or in the whole inventory if it is null. */
 export function findRoleGroups(inventory: Inventory, role: Role, scope: string | null): readonly string[] {
-  const ranked = rankedGroups.get(inventory) ?? rankRoleGroups(inventory);
-  rankedGroups.set(inventory, ranked);
-  const found = ranked
+  const found = rankedGroups(inventory)
     .filter((name) => name !== scope && (scope === null || inventory.groups.ancestorsOf(name).has(scope)))
     .filter((name) => parseRoleGroupName(name)?.role === role);
   // A group such as `k3s_init` counts only next to another server group.

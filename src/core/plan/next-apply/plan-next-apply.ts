@@ -18,7 +18,7 @@ import type { PlanInput } from '../inputs/plan-inputs.js';
 import { unguardedServers } from '../plan.js';
 import { checkRecoveries } from '../recovery/unfinished.js';
 import { clusterBlockers } from '../rules/blockers.js';
-import { planSteps } from '../simulate-run.js';
+import { planSteps, type SimulatedRun } from '../simulate-run.js';
 import {
   explainInProgress,
   explainInterrupted,
@@ -44,6 +44,8 @@ export interface NextApply {
   readonly isClusterBlocked: boolean;
   /** The predicted state after the steps. */
   readonly end: Facts;
+  /** The whole run, including the steps that a failed check would hold back. */
+  readonly simulated: SimulatedRun;
 }
 
 /**
@@ -62,18 +64,19 @@ const SETTING_UPDATES: readonly Action[] = ['write-join-url', 'write-tls-sans', 
 
 /** `input` compares the head with the last applied commit. `isLocked` says that another run holds the cluster lock. */
 export function planNextApply(input: PlanInput, state: ClusterState, isLocked = false): NextApply {
-  const { scope, end } = forecast(state);
+  const { scope, simulated } = forecast(state);
   const { facts, steps, refusals } = scope;
   const situation =
     findBlockingSituation(scope) ?? findInvalidEdit(input, facts) ?? findChangeSituation(input, scope, isLocked);
   const isRefusedAtOnce = steps.length === 0 && refusals.length > 0;
   const isClusterBlocked = isRefusedAtOnce && (checkRecoveries(facts).length > 0 || clusterBlockers(facts).length > 0);
-  return { situation, steps, refusals, isClusterBlocked, end: new Facts(end) };
+  return { situation, steps, refusals, isClusterBlocked, end: new Facts(simulated.end), simulated };
 }
 
 /** The steps that an apply would take, and the refusals whose fix can be followed now. */
-function forecast(state: ClusterState): { readonly scope: Scope; readonly end: ClusterState } {
-  const { steps, refused, end } = planSteps(state);
+function forecast(state: ClusterState): { readonly scope: Scope; readonly simulated: SimulatedRun } {
+  const simulated = planSteps(state);
+  const { steps, refused } = simulated;
   const whole = new Scope(state, { steps, refusals: refused });
   // If a membership change cannot be completed, an apply does not begin it, and makes only its repairs.
   const isBlocked = checkMembership(whole).some(({ status }) => status === 'failure');
@@ -83,7 +86,7 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly end: C
   // server only once the apply has fenced it.
   const changedHosts = new Set(taken.filter(({ action }) => !SETTING_UPDATES.includes(action)).map(({ host }) => host));
   const refusals = refused.filter(({ causedBy, hosts }) => !changedHosts.has(causedBy ?? hosts[0] ?? ''));
-  return { scope: new Scope(state, { steps: taken, refusals }), end };
+  return { scope: new Scope(state, { steps: taken, refusals }), simulated };
 }
 
 /**

@@ -11,27 +11,30 @@ import type { HostFacts } from '#core/state/host-facts.js';
 import { continuesOnApply, findFailedNode, isAmong, isHalted, runsOlderVersion } from '#core/state/upgrade/progress.js';
 import { namesOf } from '#core/text/lists.js';
 import { computeImpact } from '../outline/impact.js';
-import { planSteps } from '../simulate-run.js';
+import { planSteps, type SimulatedRun } from '../simulate-run.js';
 import { asPlainApply } from './plan-next-apply.js';
 
-/** The advice may begin with another fix, so a host also counts if its change is refused or deferred for now. */
-export function listPossibleRestarts(current: ClusterState): readonly string[] {
+/**
+ * The advice may begin with another fix, so a host also counts if its change is refused or deferred for now.
+ * `simulated` is the run of `asPlainApply(current)`, if the caller has it already.
+ */
+export function listPossibleRestarts(current: ClusterState, simulated?: SimulatedRun): readonly string[] {
   const { cluster } = current.desired;
   if (!cluster.valid || cluster.isEnabled !== true) return [];
-  const plain = asPlainApply(current);
-  const facts = new Facts({
-    ...plain,
-    intent: { ...plain.intent, skipsRollout: current.intent.skipsRollout === true },
-  });
-  const { steps } = planSteps(facts.state);
+  const facts = new Facts(asPlainApply(current));
+  const { steps, end } = simulated ?? planSteps(facts.state);
   // An apply that restores the API only then learns what else is outstanding.
   if (!facts.members.isApiUp) return steps.length > 0 ? namesOf(cluster.hosts) : [];
 
-  const { restarted, stopped, started } = computeImpact(facts, steps);
+  // A plain apply is simulated without its rollout, which would restart the nodes that are outdated at its end.
+  const atEnd = new Facts({ ...end, intent: { ...end.intent, skipsRollout: current.intent.skipsRollout === true } });
+  const outdated = atEnd.hosts.filter(({ pendingActivation }) => pendingActivation !== null);
+  const impact = computeImpact(facts, steps);
+  const restarted = new Set([...impact.restarted, ...namesOf(outdated)]);
   const mayRestart = (host: HostFacts): boolean => {
     const runsOtherRole = host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
-    if (runsOtherRole || restarted.includes(host.name) || stopped.includes(host.name)) return true;
-    return isUpgradeSettingInEffect(cluster) && mayBeUpgraded(facts, host, restarted.length + started.length > 0);
+    if (runsOtherRole || restarted.has(host.name) || impact.stopped.includes(host.name)) return true;
+    return isUpgradeSettingInEffect(cluster) && mayBeUpgraded(facts, host, restarted.size + impact.started.length > 0);
   };
   return namesOf(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
 }

@@ -30,7 +30,7 @@ import { predict } from './predict-step.js';
 /** No restart needs this many rounds. One that never ends is left to `planSteps`, which reports it. */
 const MAX_ROUNDS_PER_RESTART = 20;
 
-interface Simulation {
+export interface Simulation {
   readonly steps: readonly Step[];
   /** The predicted state after the steps. */
   readonly end: ClusterState;

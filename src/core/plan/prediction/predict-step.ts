@@ -28,15 +28,23 @@ import {
 // longer answers API requests. Only what the planner reads is modelled.
 
 export function predict(step: Step, state: ClusterState): ClusterState {
+  return predictTogether([step], state);
+}
+
+/** Each effect is predicted from `state`, so the steps must be on different hosts, and must not affect one another. */
+export function predictTogether(steps: readonly Step[], state: ClusterState): ClusterState {
   const facts = new Facts(state);
-  const { observed } = facts.state;
-  const host = facts.host(step.host);
-  const done = [...observed.done, { action: step.action, host: step.host }];
-  if (host === undefined) return { ...state, observed: { ...observed, done } };
-  const { onHost, ...onCluster } = predictEffect(facts, host, step);
-  const hosts = new Map(observed.hosts);
-  if (host.current !== null) hosts.set(step.host, { ...host.current, ...onHost });
-  return { ...state, observed: { ...observed, ...onCluster, hosts, done, nodeMapping: facts.nodeMapping } };
+  const hosts = new Map(facts.state.observed.hosts);
+  const done = [...facts.state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
+  const observed = { ...facts.state.observed, hosts, done, nodeMapping: facts.nodeMapping };
+  for (const step of steps) {
+    const host = facts.host(step.host);
+    if (host === undefined) continue;
+    const { onHost, ...onCluster } = predictEffect(facts, host, step);
+    if (host.current !== null) hosts.set(step.host, { ...host.current, ...onHost });
+    Object.assign(observed, onCluster);
+  }
+  return { ...state, observed };
 }
 
 function predictEffect(facts: Facts, host: HostFacts, step: Step): Effect {

@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import { finding, findingToNotice } from '#core/diagnosis/finding.js';
 import { checkEndState, checkHostEndStates, findUnmetEndState, refuseUnmet } from '#core/diagnosis/views/end-state.js';
 import { OLDEST_SUPPORTED, versionsDiffer } from '#core/fleet/k3s-version.js';
@@ -10,7 +11,6 @@ import type { NodeBeforeRestart } from '#core/operations/restart-record.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { findAbsence } from '#core/state/lost-hosts/absence.js';
-import { memoize } from '#core/state/memoize.js';
 import { listObjects } from '#core/state/pods/workloads.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { ignoresCheck } from '#core/state/restart/overridable-checks.js';

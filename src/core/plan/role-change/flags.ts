@@ -1,7 +1,7 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Host, Role } from '#core/fleet/fleet.js';
 import { ANY_FLAG, type DeclaredFlag, type FlagChange, hasFlag, NODE_FLAGS, replaces } from '#core/fleet/node-flags.js';
 import type { Desired } from '#core/state/desired.js';
-import { memoize } from '#core/state/memoize.js';
 import { hasRoleKey } from '#core/state/role-change/taints.js';
 
 // Decides which node flags change with a host's role.

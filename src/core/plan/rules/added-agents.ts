@@ -1,10 +1,10 @@
+import { memoize } from '#core/cache/memoize.js';
 import { adviseHostRepair } from '#core/diagnosis/views/status.js';
 import { inlineCommands, withCause } from '#core/operations/advice.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isAddedAgent } from '#core/state/lost-hosts/absence.js';
-import { memoize } from '#core/state/memoize.js';
 
 // An edit that removes agents and adds others usually replaces them. For example, it deletes n4 and n5, and adds n6,
 // which has no k3s yet. If n4 and n5 left regardless, no agent would remain to run their pods.

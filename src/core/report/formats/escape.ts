@@ -164,6 +164,9 @@ function isPlain(word: string): boolean {
 /** Truncates to `limit` characters and appends `…`, without splitting a surrogate pair. */
 function clip(text: string, limit: number): string {
   if (text.length <= limit) return text;
+  // A message ends with its fix, so one that a list has made too long keeps its last sentences.
+  const ending = limit === SENTENCE_LIMIT ? /\. (.+)/s.exec(text.slice(-limit / 4))?.[1] : undefined;
+  if (ending !== undefined) return `${clip(text, limit - ending.length - 2)} ${ending}`;
   const end = /[\ud800-\udbff]/.test(text.charAt(limit - 1)) ? limit - 1 : limit;
   return `${text.slice(0, end)}…`;
 }

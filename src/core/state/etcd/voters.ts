@@ -1,8 +1,8 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Datastore } from '#core/fleet/fleet.js';
 import { haveDifferentCas } from '../certificates/ca-rotation.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
-import { memoize } from '../memoize.js';
 
 // Estimates which hosts are the cluster's etcd voters. That is easy while a server returns the member list, but in an
 // outage only the hosts' files and the inventory are left.

@@ -1,8 +1,8 @@
+import { memoize } from '#core/cache/memoize.js';
 import { keepsNodeName } from '#core/fleet/diff/host-pairs.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
-import { memoize } from '../memoize.js';
 import { currentMaintenance } from '../restart/maintenance-progress.js';
 import { isDriftCheck, runOf } from '../run-kind.js';
 import { isDeadVoter } from './dead-voters.js';

@@ -1,7 +1,7 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Host } from '#core/fleet/fleet.js';
 import type { ClusterState } from '../cluster-state.js';
 import type { Desired, DesiredHost } from '../desired.js';
-import { memoize } from '../memoize.js';
 import type { NameConflict, NodeMapping } from '../observed/observation.js';
 import { findNameConflict } from './conflict-rules.js';
 import { findDeadServerByElimination } from './dead-server.js';

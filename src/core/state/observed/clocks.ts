@@ -1,5 +1,5 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Facts } from '../facts.js';
-import { memoize } from '../memoize.js';
 import type { ClockOffset } from './host.js';
 
 // No clock is known to be right, so the time that most machines agree on counts, and the runner has one vote. For

@@ -1,7 +1,7 @@
+import { memoize } from '#core/cache/memoize.js';
 import { isComparable, listDifferingFlags } from '#core/fleet/compare-flags.js';
 import type { DeclaredFlag } from '#core/fleet/node-flags.js';
 import type { HostFacts } from '../host-facts.js';
-import { memoize } from '../memoize.js';
 
 // A node is outdated if k3s last started there without a setting that the inventory declares for it.
 

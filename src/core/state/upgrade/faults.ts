@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import { isMeshAddress } from '#core/fleet/addresses.js';
 import { minorReleaseOf, oldestOf } from '#core/fleet/k3s-version.js';
 import { spellForInventory } from '#core/fleet/tools/advice.js';
@@ -20,7 +21,6 @@ import { manualLink } from '#core/messages/manual.js';
 import { commandFor } from '#core/messages/option-names.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
-import { memoize } from '../memoize.js';
 import { serverVersions } from './out-of-turn.js';
 import { upgradesOnApply } from './progress.js';
 

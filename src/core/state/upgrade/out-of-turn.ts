@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import { isOlderThan, oldestOf } from '#core/fleet/k3s-version.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import { isRecordOf } from '#core/operations/restart-record.js';
@@ -5,7 +6,6 @@ import type { ClusterState } from '../cluster-state.js';
 import type { DesiredHost } from '../desired.js';
 import type { Members } from '../etcd/members.js';
 import type { HostFacts } from '../host-facts.js';
-import { memoize } from '../memoize.js';
 
 // `upgrade HOST` takes an agent, or a server on which k3s keeps exiting, *out of turn*: whatever else is unfinished or
 // broken. Neither restart can cost quorum, and the other repairs may depend on it.

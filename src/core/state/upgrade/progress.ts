@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Host } from '#core/fleet/fleet.js';
 import { isOlderThan, oldestOf, parseK3sVersion, versionsDiffer } from '#core/fleet/k3s-version.js';
 import { mayGoBackInPlace } from '#core/fleet/upgrade/upgrade-path.js';
@@ -6,7 +7,6 @@ import type { Turn } from '#core/operations/step.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { isDeferred } from '../lost-hosts/absence.js';
-import { memoize } from '../memoize.js';
 import { currentMaintenance, ownMaintenance, stateBeforeRestart } from '../restart/maintenance-progress.js';
 
 // How far the nodes are from the declared k3s version, and whether an upgrade to it has gone wrong.

@@ -7,13 +7,13 @@
 
 import { findMergeEffect } from '#adapters/github/merge-effect.js';
 import { countsAsReview } from '#adapters/github/reviewed-plan.js';
+import { memoizeByValue } from '#core/cache/memoize.js';
 import { planApplyAndUpgrade } from '#core/plan/apply-and-upgrade.js';
 import type { PlanInput } from '#core/plan/inputs/plan-inputs.js';
 import { findBasis, type Planned } from '#core/plan/merge-basis.js';
 import { changesRoles } from '#core/plan/outline/goals.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import type { RunReport, UnappliedChange } from '#core/report/run-report.js';
-import { memoizeByText } from '#core/state/memoize.js';
 import { readEditSince } from '#engine/reconcile/assess/base-commit.js';
 import { findOrigin } from '#engine/reconcile/assess/origin.js';
 import { changedFiles } from '#engine/revisions/fleet-reader.js';
@@ -136,7 +136,7 @@ async function findUnapplied(
   own: readonly ClusterPlan[],
   plans: readonly ClusterPlan[],
 ): Promise<UnappliedChange | null> {
-  const planAt = memoizeByText(async (commit) => plansOf(await planFrom(context, () => commit, history)));
+  const planAt = memoizeByValue(async (commit) => plansOf(await planFrom(context, () => commit, history)));
   const unfinished = [...new Set(history.flatMap((each) => each.unfinished))];
   const candidates = [...own];
   for (const commit of unfinished.slice(0, MAX_COMMITS_READ)) candidates.push(...(await planAt(commit)));

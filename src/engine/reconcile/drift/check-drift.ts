@@ -55,9 +55,10 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
 
   const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
   const { state } = apply === null ? factsAtHead : factsOf(apply);
-  const situation = apply && planNextApply(apply.input, asPlainApply(state)).situation;
+  const next = apply && planNextApply(apply.input, asPlainApply(state));
+  const situation = next?.situation ?? null;
   if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };
-  return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state) };
+  return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state, next?.simulated) };
 }
 
 /** The hosts are compared with the applied commit, so it normally does not matter that the head is stale. */

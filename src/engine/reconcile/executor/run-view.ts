@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import { buildPlanOutline, makePlan } from '#core/plan/make-plan.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import type { PlannedStep } from '#core/plan/planned-step.js';
@@ -7,7 +8,6 @@ import { withRollback } from '#core/plan/role-change/rollback.js';
 import { planRound } from '#core/plan/simulate-run.js';
 import type { ClusterState, NodeUpgrade } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
-import { memoize } from '#core/state/memoize.js';
 import { runOf } from '#core/state/run-kind.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
 import type { GivenUpHosts } from '../lost-hosts/given-up-hosts.js';

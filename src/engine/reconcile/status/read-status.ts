@@ -2,6 +2,7 @@
 // and nothing waits for the lock.
 
 import { asPlainApply } from '#core/plan/next-apply/plan-next-apply.js';
+import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import { canProbe } from '#core/preflight/scope.js';
 import { Facts } from '#core/state/facts.js';
 import { valueOr } from '#core/state/observed/known.js';
@@ -23,18 +24,14 @@ export interface Health {
   readonly facts: Facts;
   readonly evidence: StatusEvidence;
   readonly status: ClusterStatus;
+  /** The nodes that an apply may restart, if the status advises one. */
+  readonly mayRestart: readonly string[];
 }
 
-/** Observes one cluster through `assess`, and evaluates its health and each agent's readiness for a promotion. */
-export async function readStatus(
-  assess: (clients: Clients) => Promise<Assessment>,
-  clients: Clients,
-): Promise<ClusterStatus> {
-  const { status } = await readHealth(assess, clients, { checksCandidates: true });
-  return status;
-}
-
-/** The status and its evidence. With `checksCandidates`, the agents are also checked as candidates for promotion. */
+/**
+ * Observes one cluster through `assess`, and evaluates its health. With `checksCandidates`, the agents are also checked
+ * as candidates for promotion.
+ */
 export async function readHealth(
   assess: (clients: Clients) => Promise<Assessment>,
   clients: Clients,
@@ -63,7 +60,9 @@ export async function readHealth(
   // 3. Evaluate. The advice for a dead server names the agent that could replace it.
   const replacements = candidates && chooseReplacements(facts, candidates);
   const state = asPlainApply({ desired: input.desired, intent, observed: { ...observed, replacements, exitLines } });
-  return { facts, evidence, status: evaluateStatus(input, state, evidence, candidates ?? []) };
+  const { status, apply } = evaluateStatus(input, state, evidence, candidates ?? []);
+  const mayRestart = input.preview ? [] : listPossibleRestarts({ ...state, intent }, apply.simulated);
+  return { facts, evidence, status, mayRestart };
 }
 
 /** The Lease's expiry is judged at the time of reading, however long the other probes take. */

@@ -7,7 +7,7 @@ import { STORAGE, UNAFFECTED_STORAGE } from '#core/state/volumes.js';
 import { applyCluster } from '#engine/reconcile/executor/execute.js';
 import { observe } from '#engine/reconcile/observe/observe-cluster.js';
 import { planWithPreflight } from '#engine/reconcile/preflight/run-checks.js';
-import { readStatus } from '#engine/reconcile/status/read-status.js';
+import { readStatus } from '../../../helpers/read-status.js';
 import { Simulation } from '../../../model/clients.js';
 import { INTENT } from '../../../model/requests.js';
 import { desiredOf, fleetOf } from '../../../model/run.js';

@@ -1,7 +1,7 @@
 // Executes the step `prepare-service` on a systemd host, and previews it for the preflight checks. plan-preparation.ts
 // works out the files.
 
-import { memoize } from '#core/state/memoize.js';
+import { memoize } from '#core/cache/memoize.js';
 import type { ConfigProblem } from '#core/state/role-change/config-problem.js';
 import { quoteWords } from '#core/text/quoting.js';
 import { checkDataDirectory, copyManifests, setManifestsAside } from '../../data-directory/manifests.js';

@@ -1,9 +1,9 @@
+import { memoize } from '#core/cache/memoize.js';
 import type { Cluster } from '#core/fleet/fleet.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import { isRecordOf, type MaintenanceRecord } from '#core/operations/restart-record.js';
 import type { MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
-import { memoize } from '#core/state/memoize.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { formatTarget, runsOlderVersion, targetVersionOf } from '#core/state/upgrade/progress.js';
 

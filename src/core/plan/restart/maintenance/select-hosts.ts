@@ -1,3 +1,4 @@
+import { memoize } from '#core/cache/memoize.js';
 import { type Cluster, ROLES } from '#core/fleet/fleet.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { MaintenanceRecord } from '#core/operations/restart-record.js';
@@ -6,7 +7,6 @@ import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { wasServer } from '#core/state/lost-hosts/deferred-work.js';
-import { memoize } from '#core/state/memoize.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { hasOutdatedSettings } from '#core/state/restart/outdated-settings.js';
 import { runsNewerVersion, runsVersion } from '#core/state/upgrade/progress.js';

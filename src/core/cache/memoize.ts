@@ -3,9 +3,9 @@ export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) =
   return cacheIn(new WeakMap<K, V>(), compute);
 }
 
-/** Caches a function of a text for as long as the returned function exists. */
-export function memoizeByText<V>(compute: (key: string) => V): (key: string) => V {
-  return cacheIn(new Map<string, V>(), compute);
+/** Caches a function of a text or a number for as long as the returned function exists. */
+export function memoizeByValue<V, K extends string | number = string>(compute: (key: K) => V): (key: K) => V {
+  return cacheIn(new Map<K, V>(), compute);
 }
 
 interface Cache<K, V> {

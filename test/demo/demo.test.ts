@@ -17,6 +17,7 @@ test('npm run demo shows each trigger of the Action on Macs, and leaves no files
   const [introduction, ...scenes] = screen.split(/^\d\. /m);
   const [plan, merge, rollback, rejoin, off] = scenes;
   expect(introduction).toMatch(/^This is the real Action.*simulated/);
+  for (const term of ['playbook', 'guards', 'Compose']) expect(introduction).toContain(term);
   expect(plan).toMatch(/\+ +mini4: .*✔ Check run "fleet-role plan".*Promote mini4.*3 → 4 → 3/s);
   expect(merge).toMatch(/✔.*\n.*Applied: Promote mini4.*\n\n/);
   expect(rollback).toMatch(

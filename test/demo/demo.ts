@@ -22,7 +22,7 @@ function show({ check, log }: Job, { conclusion = 'success', paragraphs = 1 } = 
 
 test('the demo', async () => {
   say(
-    'This is the real Action, on a simulated GitHub and five simulated Macs that run k3s in Docker Compose. fleet-role has adopted them: its Compose override lets k3s start only in the declared role. Each scene shows the start of its check run, and then the hosts as read from the simulation.',
+    'This is the real Action, on a simulated GitHub and five simulated Macs. An Ansible playbook has installed k3s there in Docker Compose. fleet-role has added a Compose override with guards, which let k3s start only in the declared role. Each scene shows the start of its check run, and then the hosts as read from the simulation.',
   );
   const operator = new Operator('on Macs from GitHub');
   await operator.adopt();
@@ -49,11 +49,11 @@ test('the demo', async () => {
   operator.declare('server', 'mini5');
   show(await push(), { conclusion: 'failure', paragraphs: 2 });
   showHosts(session.state, start);
-  console.log('\n  The commit is reverted, and that job verifies the rollback.');
+  console.log('\n  The commit is reverted, which gives the move up.');
   operator.revert();
   show(await push());
 
-  announce('4. mini2 loses its etcd data, and "Run workflow" rejoins it.');
+  announce('4. mini2 reboots without its etcd data, and "Run workflow" rejoins it.');
   operator.happen(loseDatastore, 'mini2');
   show(await github.dispatch(WORKFLOW, { host: 'mini2' }), { paragraphs: 2 });
   showHosts(session.state, start);

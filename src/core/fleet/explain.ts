@@ -16,6 +16,8 @@ export interface Explanation {
 
 export interface ExplainedVariable extends ExplainedValue {
   readonly name: string;
+  /** What a template yields. Null for any other value, and if the result is unknown or may be a secret. */
+  readonly result: string | null;
   /** Overridden values, highest precedence first. */
   readonly overrides: readonly ExplainedValue[];
 }
@@ -38,7 +40,9 @@ export function explainHost(fleet: Fleet, inventory: Inventory, name: string): E
       return source;
     });
     if (winner === undefined) throw new Error(`${variable} is listed but has no value`);
-    return { name: variable, ...winner, overrides };
+    const rendered = winner.shown === null ? undefined : inventory.renderPublic(name, winner.shown);
+    const isResult = (typeof rendered === 'string' || typeof rendered === 'number') && rendered !== winner.shown;
+    return { name: variable, ...winner, result: isResult ? String(rendered) : null, overrides };
   });
   return {
     host,

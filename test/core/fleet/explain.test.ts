@@ -4,6 +4,7 @@ import { compareClusters } from '#core/fleet/diff/compare-clusters.js';
 import { type Explanation, explainHost } from '#core/fleet/explain.js';
 import type { Cluster } from '#core/fleet/fleet.js';
 import { readFleet } from '#core/fleet/read-fleet.js';
+import { explanationBlocks } from '#core/report/commands/explain.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 const PASSWORD = 'correct horse';
@@ -108,4 +109,18 @@ test('a plan reports that a possible secret changed without showing it', async (
   const reasons = compareClusters(before as Cluster, after as Cluster).changes.map(({ cause }) => cause.reason);
   expect(reasons[0]).toBe('ansible_user of a changed');
   expect(reasons.join()).not.toContain(SECRET);
+});
+
+test('the table has the result of a template unless it uses a secret, and names a file once', async () => {
+  const secret = new Vault({ password: PASSWORD }).encryptSync('account: operator\n');
+  const files = {
+    ...GROUPS,
+    'host_vars/w1/main.yml': 'number: 7\nansible_host: "10.0.0.{{ number }}"\nansible_user: "{{ account }}"\n',
+    'host_vars/w1/vault.yml': secret,
+  };
+  expect(explanationBlocks(await explain(files, 'w1')).at(-1).rows).toEqual([
+    ['ansible_host', '10.0.0.7, from 10.0.0.{{ number }}', 'host_vars/w1/main.yml:2'],
+    ['ansible_user', '{{ account }}', 'host_vars/w1/main.yml:3'],
+    ['api_endpoint', '10.0.0.9', 'group node, hosts.ini:6'],
+  ]);
 });

@@ -1,5 +1,5 @@
 import { Vault } from 'ansible-vault';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readFleet } from '#core/fleet/read-fleet.js';
 import { CommitReader } from '#core/inventory/commit-reader.js';
 import { Inventory } from '#core/inventory/inventory.js';
@@ -159,4 +159,22 @@ test.each([
   const { fleet } = await readFleet({ ...files, entries }, NO_INPUTS, null);
   const warnings = fleet.clusters.flatMap((cluster) => cluster.warnings);
   expect(warnings.filter(({ code }) => code === 'not-followed').map(({ file }) => file)).toEqual(expected);
+});
+
+test('files that are too big together have one problem, which blames no later file', () => {
+  const big = Array.from({ length: 40_000 }, (_, index) => `key_${index}: value\n`).join('');
+  const files = { 'a.yml': big, 'b.yml': big, 'c.yml': big, 'd.yml': big, 'small.yml': 'x: 1\n' };
+  const reader = readerOf(files);
+  const problems = new Set(Object.keys(files).flatMap((path) => reader.variablesIn(path).problem ?? []));
+  expect([...problems]).toMatchObject([{ code: 'too-big', file: expect.not.stringContaining('small') }]);
+});
+
+test('a text is decrypted once for all commits, and stays locked for another password', () => {
+  const envelope = new Vault({ password: 'right' }).encryptSync('once');
+  const decrypt = vi.spyOn(Vault.prototype, 'decryptSync');
+  onTestFinished(() => decrypt.mockRestore());
+  const open = (password: string) => new CommitReader(new Map(), password).decrypted(envelope);
+  expect([open('right'), open('right')]).toEqual(['once', 'once']);
+  expect(decrypt).toHaveBeenCalledOnce();
+  expect(() => open('wrong')).toThrow('cannot be decrypted');
 });

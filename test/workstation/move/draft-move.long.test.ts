@@ -14,11 +14,11 @@ import { draftOf, inventoryOf, LAYOUTS, versionOf } from './layouts.js';
 const INI = '[server]\nn1\nn2\nn3\n[agent]\nn4\n';
 const SERVERS = 'server:\n  hosts:\n    n1:\n    n2:\n';
 
-async function draft(files: Files, words = 'n3 n4') {
+async function draft(files: Files, words = 'n3 n4', inventory = inventoryOf(files)) {
   const root = await temporaryFolder('move');
   onTestFinished(() => rmSync(root, { recursive: true }));
   writeFiles(root, files);
-  const inputs = { ...NO_INPUTS, inventory: inventoryOf(files), vaultPassword: VAULT_PASSWORD };
+  const inputs = { ...NO_INPUTS, inventory, vaultPassword: VAULT_PASSWORD };
   return draftOf(await readProject(new Checkout(root), commitOf(files), inputs), words);
 }
 
@@ -91,4 +91,14 @@ test('rejects hosts of two clusters', async () => {
 
 test('does not declare the only server lost', async () => {
   await expect(draft({ hosts: '[server]\nn3\n[agent]\nn4\n' }, 'n3 n4 --lost')).rejects.toThrow('only server');
+});
+
+test('names the second file that lists a server in its group, and no conflict of its own making', async () => {
+  const files = {
+    'inventory/10-hosts.yml': `${SERVERS}    n3:\nagent:\n  hosts:\n    n4:\n`,
+    'inventory/20-ports.yml': 'server:\n  hosts:\n    n3: { ansible_port: 2222 }\n',
+  };
+  const { blockers, instructions } = await draft(files, 'n3 n4', 'inventory');
+  expect([...blockers]).toEqual(['The group server lists n3 a second time, in inventory/20-ports.yml.']);
+  expect(instructions).toContain('Also remove n3 from server in inventory/20-ports.yml, but keep its variables.');
 });

@@ -101,18 +101,19 @@ function findRegroupedNonMembers(
   members: ReadonlySet<string>,
 ): readonly Disagreement[] {
   const { groups } = inventory;
+  // A new machine in `proxmox_nodes` or `web_servers` is not meant for k3s. Nor is one in a group such as
+  // `zabbix_agents` that already had hosts outside the cluster.
+  const isForNodes = (group: string): boolean => {
+    if (!suggestsNodes(group)) return false;
+    if (isK3sName(group)) return true;
+    const hasRoleName = parseRoleGroupName(group) !== null || /worker|agent/i.test(group);
+    return hasRoleName && baseInventory.groups.namesOf(group).every((name) => members.has(name));
+  };
   return [...groups.hosts.keys()].flatMap((host): readonly Disagreement[] => {
     if (members.has(host)) return [];
     const isRemoved = removed.some(({ name }) => name === host);
     const isUnderCluster = (group: string): boolean => isRemoved && groups.ancestorsOf(group).has(after.name);
     const gained = gainedGroups(baseInventory, inventory, host);
-    // A new machine in `proxmox_nodes` or `web_servers` is not meant for k3s.
-    // Nor is one in a group such as `zabbix_agents` that already had hosts outside the cluster.
-    const hadOutsiders = (group: string): boolean =>
-      baseInventory.groups.namesOf(group).some((name) => !members.has(name));
-    const isForNodes = (group: string): boolean =>
-      suggestsNodes(group) &&
-      (isK3sName(group) || parseRoleGroupName(group) !== null || (/worker|agent/i.test(group) && !hadOutsiders(group)));
     const group = gained.findLast(isRemoved ? suggestsNodes : isForNodes) ?? gained.findLast(isUnderCluster);
     const found = pin.roles === 'order' ? 'member' : (parseRoleGroupName(group ?? '')?.role ?? 'agent');
     return group === undefined ? [] : [{ host, pinned: null, found, by: `the group ${group}` }];

@@ -44,7 +44,7 @@ export function describeDisagreements(
   const subject = `${listNames(hosts)} (in ${group})`;
   const it = hosts.length === 1 ? 'it' : 'them';
   const isByVariable = by !== null && !by.startsWith('the group ');
-  const evidence = `${isByVariable ? `${by} suggests` : 'the groups suggest'} ${describePlacement(found)}`;
+  const evidence = `${by === null ? 'the groups suggest' : `${by} suggests`} ${describePlacement(found)}`;
 
   const addGroupTo = (key: GroupKey): string => {
     const listed = key === 'agents' && hasAutoAgents(inventory, pin) ? [] : (pin[key] ?? []);

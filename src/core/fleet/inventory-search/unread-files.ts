@@ -49,7 +49,7 @@ export async function unreadFiles(
   // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
   const elsewhere = unreadFolders
     .filter(({ folder }) => !dumps.some(({ origin }) => origin !== null && folderOf(origin) === folder))
-    .map(({ folder, file }) => unreadFolderWarning(folder || '.', file));
+    .map(({ folder, file }) => unreadFolderWarning(folder, file));
   const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
   const aboutExports = await exportWarnings(files, source, inventory, nodes, dumps);
   return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
@@ -60,7 +60,8 @@ export async function unreadFiles(
  * does not show whether these apply. Naming any other directory ends the warning and leaves them unread.
  */
 function unreadFolderWarning(folder: string, file: string): Warning {
-  const message = `The variables in ${folder} are not read. If your k3s playbook uses them, set the ${optionNoun()} "${bareOptionValue('playbook-dir', folder)}". Otherwise set it to the directory of that playbook.`;
+  const [kind = ''] = file.slice(folder.length).match(/(?:group|host)_vars/) ?? [];
+  const message = `The variables in ${joinPath(folder, kind)} are not read. If your k3s playbook uses them, set the ${optionNoun()} "${bareOptionValue('playbook-dir', folder || '.')}". Otherwise set it to the directory of that playbook.`;
   return { code: 'unread-variables', message, file, line: null, hosts: [] };
 }
 

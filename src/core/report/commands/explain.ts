@@ -38,15 +38,20 @@ function variableTableBlocks(variables: readonly ExplainedVariable[]): readonly 
   const head = ['variable', 'value', 'source'];
   if (showsOverrides) head.push('overrides');
   const rows = variables.map((variable) => {
-    const cells = [variable.name, variable.shown ?? HIDDEN, describeSource(variable)];
+    const cells = [variable.name, describeValue(variable), describeSource(variable)];
     if (showsOverrides) cells.push(describeOverriddenValues(variable));
     return cells;
   });
   return [{ kind: 'table', title: 'Relevant variables', head, rows }];
 }
 
+function describeValue({ shown, result }: ExplainedVariable): string {
+  return result === null ? (shown ?? HIDDEN) : `${result}, from ${shown}`;
+}
+
 function describeSource(variable: ExplainedVariable): string {
-  return [variable.source, locationOf(variable)].filter((part) => part !== null && part !== '').join(', ');
+  const source = variable.source === variable.file ? '' : variable.source;
+  return [source, locationOf(variable)].filter((part) => part !== null && part !== '').join(', ');
 }
 
 function describeOverriddenValues({ overrides }: ExplainedVariable): string {

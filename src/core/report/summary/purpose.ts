@@ -25,7 +25,7 @@ const CLAUSES: Readonly<Record<HostGoalKind, Clause>> = {
   'add-agent': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'agents' : 'an agent'}`,
   rejoin: (hosts) => `rejoin ${hosts} with an empty datastore`,
   repair: (hosts, { release }) => (release ? `repair ${hosts} with k3s ${release}` : `correct the drift on ${hosts}`),
-  verify: (hosts) => `verify the earlier change to ${hosts}`,
+  verify: (hosts, goal) => `verify that ${hosts} ${goal.hosts.length > 1 ? 'work' : 'works'}`,
   'update-guards': (hosts) => `update the start-up guards on ${hosts}`,
   'update-join-url': (hosts) => `update the join URL on ${hosts}`,
   'update-connection': (hosts) => `use new connection settings for ${hosts}`,
@@ -33,7 +33,11 @@ const CLAUSES: Readonly<Record<HostGoalKind, Clause>> = {
 
 /** What the plan of one cluster is for, in one line. */
 export function describePurpose(plan: PlanOutline): string {
-  const renames = plan.changes.filter(({ kind }) => kind === 'renamed').map(({ cause }) => sentence(cause.reason));
+  const renamed = plan.changes.filter(({ kind }) => kind === 'renamed');
+  const renames =
+    renamed.length > 1
+      ? [`${renamed.length} hosts are renamed, to ${formatList(renamed.map(({ host }) => host))}.`]
+      : renamed.map(({ cause }) => sentence(cause.reason));
   // All goals in `CLAUSES` yield the same joint sentence, which the set keeps once.
   const sentences = new Set(plan.purpose.map((goal) => describeGoal(goal, plan)));
   return [...renames, ...sentences].join(' ') || 'No host changes.';

@@ -25,8 +25,8 @@ export async function upgradeBlocks(project: Project): Promise<readonly Block[]>
   // A version variable that is encrypted, empty or unresolved is the user's choice too.
   const setsVersion = VERSION_VARIABLES.some((name) => isSetForNode(project, name));
   const blocks = setsVersion ? [] : [...textBlocks(await adviseMovingVersion(project))];
-  if (!isSetForNode(project, UPGRADE)) {
-    const mention = `init leaves ${UPGRADE} off, because upgrades have not run on real k3s. It makes every apply install the declared version: ${manualLink('docs/guide/upgrade-k3s.md#upgrade-on-merge')}`;
+  if ((setsVersion || blocks.length > 0) && !isSetForNode(project, UPGRADE)) {
+    const mention = `With ${UPGRADE}, every apply installs the declared version. init leaves that off, because upgrades have not run on real k3s: ${manualLink('docs/guide/upgrade-k3s.md#upgrade-on-merge')}`;
     blocks.push(...textBlocks([mention]));
   }
   return blocks.length === 0 ? [] : [{ kind: 'heading', text: 'k3s upgrades (optional)' }, ...blocks];

@@ -191,3 +191,18 @@ describe('the pin that init writes', () => {
     expect(compared).toBeGreaterThan(numRuns / 4);
   });
 });
+
+describe('a new machine in a group with the name of a role', () => {
+  const fleet = (group: string, apps: string) => pinned(`${FLEET} [apps] ${apps} [${group}:children] apps`, BOTH);
+
+  test('is not suggested as an agent if the group already had machines outside the cluster', async () => {
+    const plan = await planEdit(fleet('zabbix_agents', 'wiki git'), fleet('zabbix_agents', 'wiki git mail'));
+    expect(plan.result).toBe('a b c | d e');
+    expect(plan.warning('pin-differs')?.message).toBeUndefined();
+  });
+
+  test('is suggested if it is the first, and the warning names that group', async () => {
+    const plan = await planEdit(fleet('gpu_workers', ''), fleet('gpu_workers', 'gpu1'));
+    expect(plan.warning('pin-differs')?.message).toContain('but the group gpu_workers suggests an agent');
+  });
+});

@@ -24,6 +24,13 @@ describe('escapeInvisible', () => {
 });
 
 describe('escapeProse', () => {
+  test('a message that a list has made too long keeps its fix', () => {
+    const fix = 'Scale them up. Then run this again.';
+    const shown = escapeProse(`These pods block the drain: ${'database, '.repeat(300)}and more. ${fix}`);
+    expect(shown).toMatch(/^These pods block.*… Scale them up\. Then run this again\.$/);
+    expect(shown.length).toBeLessThanOrEqual(2000);
+  });
+
   test.each([
     ['two servers are left, one short of quorum.', 'two servers are left, one short of quorum.'],
     ['set `P_node_role: agent` on node4', 'set `P_node_role: agent` on node4'],

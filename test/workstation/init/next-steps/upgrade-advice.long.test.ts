@@ -12,19 +12,25 @@ const play = (text: string, hosts = 'all') => `- hosts: ${hosts}\n  ${text}\n`;
 async function adviceFor(files, options = '') {
   const repository = await repositoryWith({ 'hosts.ini': HOSTS, ...files });
   const output = await repository.run(INIT + options);
-  const [advice = ''] = /fleet-role does not read the k3s.*?(?= init leaves|$)/.exec(output) ?? [];
+  const [advice = ''] = /fleet-role does not read the k3s.*?(?= With fleet_role_upgrade|$)/.exec(output) ?? [];
   return { ...repository, output, advice };
 }
 
 describe('fleet_role_upgrade', () => {
   test('is mentioned, and left off', async () => {
-    const { output, read } = await adviceFor({});
-    expect(output).toContain('init leaves fleet_role_upgrade off, because upgrades have not run on real k3s.');
+    const { output, read } = await adviceFor({ 'group_vars/all.yml': LINE });
+    expect(output).toContain(
+      'With fleet_role_upgrade, every apply installs the declared version. init leaves that off',
+    );
     expect(read('group_vars/all.yml')).not.toContain('fleet_role_upgrade');
   });
 
+  test('is not mentioned if no file has a version', async () => {
+    expect((await adviceFor({})).output).not.toMatch(/k3s upgrades|init leaves/);
+  });
+
   test.each([true, false])('is not mentioned if it is %s', async (value) => {
-    const { output } = await adviceFor({ 'group_vars/all.yml': `fleet_role_upgrade: ${value}\n` });
+    const { output } = await adviceFor({ 'group_vars/all.yml': `${LINE}fleet_role_upgrade: ${value}\n` });
     expect(output).not.toMatch(/k3s upgrades|init leaves/);
   });
 });

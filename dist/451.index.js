@@ -524,6 +524,18 @@ async function relocate(draft, relocations) {
     for (const relocation of relocations)
         draft.instructions.push(describeRelocation(draft, relocation, relocations));
     await draft.reread();
+    if (draft.blockers.size === 0)
+        for (const relocation of relocations)
+            blockRepeats(draft, relocation);
+}
+function blockRepeats(draft, { host, leaves, joins }) {
+    for (const group of leaves.filter((name) => !joins.some((each) => each.group === name))) {
+        const repeat = draft.after.inventory.groups.get(group)?.hosts.get(host);
+        if (repeat === undefined)
+            continue;
+        draft.blockers.add(`The group ${group} lists ${host} a second time, in ${repeat.file}.`);
+        draft.instructions.push(`Also remove ${host} from ${group} in ${repeat.file}, but keep its variables.`);
+    }
 }
 function copyOldEntries(draft, relocations) {
     const oldEntries = [];

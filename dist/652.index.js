@@ -887,6 +887,9 @@ function isPlain(word) {
 function clip(text, limit) {
     if (text.length <= limit)
         return text;
+    const ending = limit === SENTENCE_LIMIT ? /\. (.+)/s.exec(text.slice(-limit / 4))?.[1] : undefined;
+    if (ending !== undefined)
+        return `${clip(text, limit - ending.length - 2)} ${ending}`;
     const end = /[\ud800-\udbff]/.test(text.charAt(limit - 1)) ? limit - 1 : limit;
     return `${text.slice(0, end)}…`;
 }

@@ -1413,8 +1413,8 @@ const NEUTRAL_VARIABLES = ['k3s_version', 'install_k3s_version', 'k3s_release'];
 async function upgradeBlocks(project) {
     const setsVersion = fleet_variables/* VERSION_VARIABLES */.jF.some((name) => isSetForNode(project, name));
     const blocks = setsVersion ? [] : [...(0,block/* textBlocks */.IH)(await adviseMovingVersion(project))];
-    if (!isSetForNode(project, fleet_variables/* UPGRADE */.XU)) {
-        const mention = `init leaves ${fleet_variables/* UPGRADE */.XU} off, because upgrades have not run on real k3s. It makes every apply install the declared version: ${(0,manual/* manualLink */.RV)('docs/guide/upgrade-k3s.md#upgrade-on-merge')}`;
+    if ((setsVersion || blocks.length > 0) && !isSetForNode(project, fleet_variables/* UPGRADE */.XU)) {
+        const mention = `With ${fleet_variables/* UPGRADE */.XU}, every apply installs the declared version. init leaves that off, because upgrades have not run on real k3s: ${(0,manual/* manualLink */.RV)('docs/guide/upgrade-k3s.md#upgrade-on-merge')}`;
         blocks.push(...(0,block/* textBlocks */.IH)([mention]));
     }
     return blocks.length === 0 ? [] : [{ kind: 'heading', text: 'k3s upgrades (optional)' }, ...blocks];
@@ -3171,7 +3171,9 @@ async function runInit(options, { readInput, operator }, logger) {
         if (!options.remove)
             return setUpRepository(session);
         const project = await (0,inventory_editor_workspace/* readWorkspaceProject */.Xg)(session);
-        await removeSetUp(withSshDefaults(session, project), project, await openGitHub(session, 'revoke the key on the hosts.'));
+        const hasOrigin = session.checkout.originName() !== null;
+        const github = hasOrigin ? await openGitHub(session, 'revoke the key on the hosts.') : null;
+        await removeSetUp(withSshDefaults(session, project), project, github);
     });
     return 0;
 }

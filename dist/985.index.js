@@ -10827,13 +10827,14 @@ async function unreadFiles(files, source, playbookDir, inventory, clusters) {
     const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
     const elsewhere = unreadFolders
         .filter(({ folder }) => !dumps.some(({ origin }) => origin !== null && (0,paths/* folderOf */.yS)(origin) === folder))
-        .map(({ folder, file }) => unreadFolderWarning(folder || '.', file));
+        .map(({ folder, file }) => unreadFolderWarning(folder, file));
     const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
     const aboutExports = await (0,export_warnings/* exportWarnings */.c2)(files, source, inventory, nodes, dumps);
     return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
 }
 function unreadFolderWarning(folder, file) {
-    const message = `The variables in ${folder} are not read. If your k3s playbook uses them, set the ${(0,option_names/* optionNoun */.Ev)()} "${(0,option_names/* bareOptionValue */.NK)('playbook-dir', folder)}". Otherwise set it to the directory of that playbook.`;
+    const [kind = ''] = file.slice(folder.length).match(/(?:group|host)_vars/) ?? [];
+    const message = `The variables in ${(0,paths/* joinPath */.uJ)(folder, kind)} are not read. If your k3s playbook uses them, set the ${(0,option_names/* optionNoun */.Ev)()} "${(0,option_names/* bareOptionValue */.NK)('playbook-dir', folder || '.')}". Otherwise set it to the directory of that playbook.`;
     return { code: 'unread-variables', message, file, line: null, hosts: [] };
 }
 async function variablesElsewhere(files, source, { groups }, clusters) {
@@ -28690,15 +28691,19 @@ function variableTableBlocks(variables) {
     if (showsOverrides)
         head.push('overrides');
     const rows = variables.map((variable) => {
-        const cells = [variable.name, variable.shown ?? HIDDEN, describeSource(variable)];
+        const cells = [variable.name, describeValue(variable), describeSource(variable)];
         if (showsOverrides)
             cells.push(describeOverriddenValues(variable));
         return cells;
     });
     return [{ kind: 'table', title: 'Relevant variables', head, rows }];
 }
+function describeValue({ shown, result }) {
+    return result === null ? (shown ?? HIDDEN) : `${result}, from ${shown}`;
+}
 function describeSource(variable) {
-    return [variable.source, (0,problem/* locationOf */.hD)(variable)].filter((part) => part !== null && part !== '').join(', ');
+    const source = variable.source === variable.file ? '' : variable.source;
+    return [source, (0,problem/* locationOf */.hD)(variable)].filter((part) => part !== null && part !== '').join(', ');
 }
 function describeOverriddenValues({ overrides }) {
     return overrides.map((each) => `${each.shown ?? HIDDEN} from ${(0,problem/* locationOf */.hD)(each) ?? each.source}`).join('; ');
@@ -30233,8 +30238,8 @@ function describeJobs(interrupted, affectedCount) {
     if (interrupted.length === affectedCount)
         return 'Running GitHub Actions jobs may be interrupted.';
     if (interrupted.length === 0)
-        return 'Running GitHub Actions jobs finish first.';
-    return `Running GitHub Actions jobs finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(interrupted)}.`;
+        return 'GitHub Actions jobs in progress finish first.';
+    return `GitHub Actions jobs in progress finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(interrupted)}.`;
 }
 function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged)) {
@@ -30939,13 +30944,16 @@ const CLAUSES = {
     'add-agent': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'agents' : 'an agent'}`,
     rejoin: (hosts) => `rejoin ${hosts} with an empty datastore`,
     repair: (hosts, { release }) => (release ? `repair ${hosts} with k3s ${release}` : `correct the drift on ${hosts}`),
-    verify: (hosts) => `verify the earlier change to ${hosts}`,
+    verify: (hosts, goal) => `verify that ${hosts} ${goal.hosts.length > 1 ? 'work' : 'works'}`,
     'update-guards': (hosts) => `update the start-up guards on ${hosts}`,
     'update-join-url': (hosts) => `update the join URL on ${hosts}`,
     'update-connection': (hosts) => `use new connection settings for ${hosts}`,
 };
 function describePurpose(plan) {
-    const renames = plan.changes.filter(({ kind }) => kind === 'renamed').map(({ cause }) => (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .sentence */ .em)(cause.reason));
+    const renamed = plan.changes.filter(({ kind }) => kind === 'renamed');
+    const renames = renamed.length > 1
+        ? [`${renamed.length} hosts are renamed, to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(renamed.map(({ host }) => host))}.`]
+        : renamed.map(({ cause }) => (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .sentence */ .em)(cause.reason));
     const sentences = new Set(plan.purpose.map((goal) => describeGoal(goal, plan)));
     return [...renames, ...sentences].join(' ') || 'No host changes.';
 }
@@ -46377,7 +46385,7 @@ function describeDisagreements({ inventory, after }, pin, disagreements, isRemov
     const subject = `${(0,lists/* listNames */.Zv)(hosts)} (in ${group})`;
     const it = hosts.length === 1 ? 'it' : 'them';
     const isByVariable = by !== null && !by.startsWith('the group ');
-    const evidence = `${isByVariable ? `${by} suggests` : 'the groups suggest'} ${describePlacement(found)}`;
+    const evidence = `${by === null ? 'the groups suggest' : `${by} suggests`} ${describePlacement(found)}`;
     const addGroupTo = (key) => {
         const listed = key === 'agents' && (0,pins/* hasAutoAgents */.e5)(inventory, pin) ? [] : (pin[key] ?? []);
         const groups = [...new Set([...listed, group])].join(', ');
@@ -46539,13 +46547,20 @@ function withoutDeliberate(disagreements, { baseInventory, inventory, after }, b
 }
 function findRegroupedNonMembers({ baseInventory, inventory, after, removed }, pin, members) {
     const { groups } = inventory;
+    const isForNodes = (group) => {
+        if (!(0,group_names/* suggestsNodes */.fG)(group))
+            return false;
+        if ((0,group_names/* isK3sName */.zS)(group))
+            return true;
+        const hasRoleName = (0,group_names/* parseRoleGroupName */.UL)(group) !== null || /worker|agent/i.test(group);
+        return hasRoleName && baseInventory.groups.namesOf(group).every((name) => members.has(name));
+    };
     return [...groups.hosts.keys()].flatMap((host) => {
         if (members.has(host))
             return [];
         const isRemoved = removed.some(({ name }) => name === host);
         const isUnderCluster = (group) => isRemoved && groups.ancestorsOf(group).has(after.name);
         const gained = gainedGroups(baseInventory, inventory, host);
-        const isForNodes = (group) => (0,group_names/* suggestsNodes */.fG)(group) && ((0,group_names/* isK3sName */.zS)(group) || (0,group_names/* parseRoleGroupName */.UL)(group) !== null || /worker|agent/i.test(group));
         const group = gained.findLast(isRemoved ? group_names/* suggestsNodes */.fG : isForNodes) ?? gained.findLast(isUnderCluster);
         const found = pin.roles === 'order' ? 'member' : ((0,group_names/* parseRoleGroupName */.UL)(group ?? '')?.role ?? 'agent');
         return group === undefined ? [] : [{ host, pinned: null, found, by: `the group ${group}` }];
@@ -50571,7 +50586,9 @@ function explainHost(fleet, inventory, name) {
         });
         if (winner === undefined)
             throw new Error(`${variable} is listed but has no value`);
-        return { name: variable, ...winner, overrides };
+        const rendered = winner.shown === null ? undefined : inventory.renderPublic(name, winner.shown);
+        const isResult = (typeof rendered === 'string' || typeof rendered === 'number') && rendered !== winner.shown;
+        return { name: variable, ...winner, result: isResult ? String(rendered) : null, overrides };
     });
     return {
         host,

@@ -15,7 +15,7 @@ import type { FrontEnd } from '#engine/commands/invocation/invoke.js';
 import { audienceOf } from '#engine/commands/invocation/io.js';
 import { Progress } from '#engine/commands/progress/progress.js';
 import { Confidential } from '#engine/revisions/secrets/confidential.js';
-import { GitHubRepository, locateOrigin } from '#workstation/environment/github-cli.js';
+import { GitHubRepository } from '#workstation/environment/github-cli.js';
 import type { Options } from '#workstation/environment/options.js';
 import type { FileEdit } from '#workstation/inventory-editor/checkout.js';
 import { editBlocks } from '#workstation/inventory-editor/edit-diff.js';
@@ -64,13 +64,10 @@ export async function runInit(options: Options, { readInput, operator }: FrontEn
     const session = await withPinnedGroups({ ...workspace, options, questions, progress });
     if (!options.remove) return setUpRepository(session);
     const project = await readWorkspaceProject(session);
-    // The key's tag names the repository, so without a remote, not even the hosts can be cleaned.
-    locateOrigin(session.checkout);
-    await removeSetUp(
-      withSshDefaults(session, project),
-      project,
-      await openGitHub(session, 'revoke the key on the hosts.'),
-    );
+    // The key's tag names the repository, so without a remote, the removal cannot even revoke the key, and says so.
+    const hasOrigin = session.checkout.originName() !== null;
+    const github = hasOrigin ? await openGitHub(session, 'revoke the key on the hosts.') : null;
+    await removeSetUp(withSshDefaults(session, project), project, github);
   });
   return 0;
 }

@@ -86,3 +86,12 @@ test.each([
   const steps = [stepOf(1, 'n3'), ...drained.map((host) => stepOf(2, host, { action: 'drain' }))];
   expect(describePurpose(clusterPlanOf({ purpose, steps }))).toBe(headline);
 });
+
+test('several renames are one sentence', () => {
+  const changes = ['a', 'b', 'c'].map((host) => ({
+    kind: 'renamed',
+    host,
+    cause: { reason: `x is renamed to ${host}` },
+  }));
+  expect(describePurpose(clusterPlanOf({ purpose: [], changes }))).toBe('3 hosts are renamed, to a, b and c.');
+});

@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
+import * as simulateModule from '#core/plan/simulate-run.js';
 import type { NodeObservation } from '#core/state/observed/cluster.js';
 import { known, unknown, valueOr } from '#core/state/observed/known.js';
 import type { Observation } from '#core/state/observed/observation.js';
@@ -147,4 +148,19 @@ describe('the replacement of a dead server', () => {
       { kind: 'apply' },
     ]);
   });
+});
+
+test('a status and a drift check each simulate the apply of an edit once', async () => {
+  const session = await adopted();
+  session.edit(MOVE);
+  session.commit();
+  for (const command of ['status', 'drift']) {
+    let results = [];
+    const prepare = () => {
+      ({ results } = vi.spyOn(simulateModule, 'planSteps').mock);
+    };
+    await session.run(command, { exitCode: 'any', prepare });
+    const moves = results.filter(({ value }) => value.steps.some(({ action }) => action === 'remove-member'));
+    expect(moves, command).toHaveLength(1);
+  }
 });

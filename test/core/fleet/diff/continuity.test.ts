@@ -120,3 +120,10 @@ test('a new variables directory that hides a file is named, once', async () => {
   });
   expect((await planEdit(head)).warningCodes).toEqual([]);
 });
+
+test('a directory of variables that is not read is named in full', async () => {
+  const files = { ...ini('[server] a [agent] b'), 'ansible/group_vars/all.yml': 'api_endpoint: 10.0.0.9\n' };
+  expect((await planEdit(files)).warning('unread-variables')?.message).toMatch(
+    /^The variables in ansible\/group_vars are not read\..*playbook-dir.{1,2}ansible"/,
+  );
+});

@@ -80,3 +80,8 @@ test.each([
     git remote add upstream https://github.com/template/fleet.git`);
   expect(await run('move n3 n4')).toContain(`gh pr create --fill --repo ${name}`);
 });
+
+test('--remove without a remote says so once', async () => {
+  const { run } = await repositoryWith({ 'hosts.ini': ENABLED });
+  expect((await run('init --remove --dry-run', 1)).match(/has no remote origin/g)).toHaveLength(1);
+});

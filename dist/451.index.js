@@ -534,7 +534,7 @@ function blockRepeats(draft, { host, leaves, joins }) {
         if (repeat === undefined)
             continue;
         draft.blockers.add(`The group ${group} lists ${host} a second time, in ${repeat.file}.`);
-        draft.instructions.push(`Also remove ${host} from ${group} in ${repeat.file}, but keep its variables.`);
+        draft.instructions.push(`Also remove ${host} from ${group} in ${repeat.file}, and move its variables to the new entry.`);
     }
 }
 function copyOldEntries(draft, relocations) {

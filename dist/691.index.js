@@ -1492,7 +1492,7 @@ class Budget {
         this.#remaining -= tokens;
         if (this.#remaining >= 0)
             return;
-        throw new InventoryParseError('too-big', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .ownWords */ .I1)((0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('inventory'))}`, line);
+        throw new InventoryParseError('too-big', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `the inventory and variables files together exceed 600,000 YAML or INI tokens after expanding aliases and ranges. Move what hosts share to group_vars, or select a smaller inventory with the ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .ownWords */ .I1)((0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .option */ .uK)('inventory'))}`, line);
     }
 }
 

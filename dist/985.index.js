@@ -14044,7 +14044,7 @@ class CommitReader {
                 throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('unreadable-file', 'symbolic links are not followed. Replace the link with a regular file', null);
             this.#bytes += bytes.length;
             if (this.#bytes > MAX_TOTAL_BYTES) {
-                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`the inventory and variables files exceed 4 MiB in total. Select a smaller inventory with the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('inventory')}`);
+                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`the inventory and variables files exceed 4 MiB in total. Move what hosts share to group_vars, or select a smaller inventory with the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('inventory')}`);
                 throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('too-big', message, null);
             }
             read(decodeText(bytes), this.#budget);
@@ -20568,7 +20568,7 @@ function leftoverKeysNotes(facts, steps) {
     };
     const mayDelete = !facts.state.observed.isLive && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === undefined;
     const exception = mayDelete
-        ? ', unless agents have their own token. Then the apply deletes them and the old datastore'
+        ? '. If agents have their own token, the apply deletes the keys and the old datastore'
         : '';
     return [
         ...noteOn('leftover-keys', listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
@@ -46552,7 +46552,7 @@ function findRegroupedNonMembers({ baseInventory, inventory, after, removed }, p
             return false;
         if ((0,group_names/* isK3sName */.zS)(group))
             return true;
-        const hasRoleName = (0,group_names/* parseRoleGroupName */.UL)(group) !== null || /worker|agent/i.test(group);
+        const hasRoleName = (0,group_names/* parseRoleGroupName */.UL)(group) !== null || /worker/i.test(group);
         return hasRoleName && baseInventory.groups.namesOf(group).every((name) => members.has(name));
     };
     return [...groups.hosts.keys()].flatMap((host) => {

@@ -29,7 +29,7 @@ test('npm run demo shows each trigger of the Action on Macs, and leaves no files
   const row = (title: string) => scenes.map((scene) => scene.match(`\n  ${title} +(.*)`)[1].replace(/ +/g, ' '));
   const moved = 'server server agent server agent';
   expect(row('k3s runs as')).toEqual(['server server server agent agent', moved, moved, moved, moved]);
-  expect(row('etcd voter ID')).toEqual([
+  expect(row('etcd member ID')).toEqual([
     '#1 #2 #3 - -',
     '#1 #2 - #4 -',
     '#1 #2 - #4 -',

@@ -53,7 +53,7 @@ test('the demo', async () => {
   operator.revert();
   show(await push());
 
-  announce('4. mini2 reboots without its etcd data, and "Run workflow" rejoins it.');
+  announce('4. mini2 reboots without its etcd data, and a manual run rejoins it.');
   operator.happen(loseDatastore, 'mini2');
   show(await github.dispatch(WORKFLOW, { host: 'mini2' }), { paragraphs: 2 });
   showHosts(session.state, start);

@@ -34,7 +34,7 @@ export function showHosts(state: State, start: State): void {
     'On the hosts': (name) => name,
     'k3s runs as': (name) => describeRole(state, name),
     'Restarts so far': (name) => String(startsOf(state, name) - startsOf(start, name)),
-    'etcd voter ID': (name) => describeVoter(state, name),
+    'etcd member ID': (name) => describeVoter(state, name),
     // On a Compose host, the override is what installs the guards.
     'Compose override': (name) => (machineOf(state, name).lacksGuards ? 'no' : 'yes'),
   };

@@ -91,7 +91,7 @@ export class CommitReader {
       this.#bytes += bytes.length;
       if (this.#bytes > MAX_TOTAL_BYTES) {
         const message = ownWords(
-          `the inventory and variables files exceed 4 MiB in total. Select a smaller inventory with the ${option('inventory')}`,
+          `the inventory and variables files exceed 4 MiB in total. Move what hosts share to group_vars, or select a smaller inventory with the ${option('inventory')}`,
         );
         throw new InventoryParseError('too-big', message, null);
       }

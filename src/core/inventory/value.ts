@@ -84,7 +84,7 @@ export class Budget {
     if (this.#remaining >= 0) return;
     throw new InventoryParseError(
       'too-big',
-      quoting`the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the ${ownWords(option('inventory'))}`,
+      quoting`the inventory and variables files together exceed 600,000 YAML or INI tokens after expanding aliases and ranges. Move what hosts share to group_vars, or select a smaller inventory with the ${ownWords(option('inventory'))}`,
       line,
     );
   }

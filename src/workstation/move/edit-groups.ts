@@ -67,7 +67,9 @@ function blockRepeats(draft: Draft, { host, leaves, joins }: Relocation): void {
     const repeat = draft.after.inventory.groups.get(group)?.hosts.get(host);
     if (repeat === undefined) continue;
     draft.blockers.add(`The group ${group} lists ${host} a second time, in ${repeat.file}.`);
-    draft.instructions.push(`Also remove ${host} from ${group} in ${repeat.file}, but keep its variables.`);
+    draft.instructions.push(
+      `Also remove ${host} from ${group} in ${repeat.file}, and move its variables to the new entry.`,
+    );
   }
 }
 

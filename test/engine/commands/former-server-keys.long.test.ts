@@ -135,7 +135,7 @@ describe.each([true, false])('on Macs: %s', (macs) => {
 test('a plan that has no state record says that the apply may delete the keys', async () => {
   const { swap, session } = await ownerOf(false);
   swap('mini3', 'mini4')();
-  expect(flat(await session.run('plan'))).toContain('unless agents have their own token');
+  expect(flat(await session.run('plan'))).toContain('If agents have their own token');
 });
 
 test.each([

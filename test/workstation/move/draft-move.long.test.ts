@@ -100,5 +100,7 @@ test('names the second file that lists a server in its group, and no conflict of
   };
   const { blockers, instructions } = await draft(files, 'n3 n4', 'inventory');
   expect([...blockers]).toEqual(['The group server lists n3 a second time, in inventory/20-ports.yml.']);
-  expect(instructions).toContain('Also remove n3 from server in inventory/20-ports.yml, but keep its variables.');
+  expect(instructions).toContain(
+    'Also remove n3 from server in inventory/20-ports.yml, and move its variables to the new entry.',
+  );
 });

@@ -101,12 +101,12 @@ function findRegroupedNonMembers(
   members: ReadonlySet<string>,
 ): readonly Disagreement[] {
   const { groups } = inventory;
-  // A new machine in `proxmox_nodes` or `web_servers` is not meant for k3s. Nor is one in a group such as
-  // `zabbix_agents` that already had hosts outside the cluster.
+  // A new machine in `proxmox_nodes`, `web_servers` or `zabbix_agents` is not meant for k3s. The first one in
+  // `gpu_workers` may be, but not one in a `celery_workers` that already had hosts outside the cluster.
   const isForNodes = (group: string): boolean => {
     if (!suggestsNodes(group)) return false;
     if (isK3sName(group)) return true;
-    const hasRoleName = parseRoleGroupName(group) !== null || /worker|agent/i.test(group);
+    const hasRoleName = parseRoleGroupName(group) !== null || /worker/i.test(group);
     return hasRoleName && baseInventory.groups.namesOf(group).every((name) => members.has(name));
   };
   return [...groups.hosts.keys()].flatMap((host): readonly Disagreement[] => {

@@ -47,7 +47,7 @@ export function leftoverKeysNotes(facts: Facts, steps: readonly Step[]): readonl
   // An offline plan without a state record cannot tell whether the apply will delete them.
   const mayDelete = !facts.state.observed.isLive && hasAgentToken(facts) === undefined;
   const exception = mayDelete
-    ? ', unless agents have their own token. Then the apply deletes them and the old datastore'
+    ? '. If agents have their own token, the apply deletes the keys and the old datastore'
     : '';
   return [
     ...noteOn(

@@ -195,8 +195,12 @@ describe('the pin that init writes', () => {
 describe('a new machine in a group with the name of a role', () => {
   const fleet = (group: string, apps: string) => pinned(`${FLEET} [apps] ${apps} [${group}:children] apps`, BOTH);
 
-  test('is not suggested as an agent if the group already had machines outside the cluster', async () => {
-    const plan = await planEdit(fleet('zabbix_agents', 'wiki git'), fleet('zabbix_agents', 'wiki git mail'));
+  test.each([
+    ['zabbix_agents', 'wiki git'],
+    ['jenkins_agents', ''],
+    ['celery_workers', 'wiki'],
+  ])('is not suggested as an agent in %s, which had "%s"', async (group, others) => {
+    const plan = await planEdit(fleet(group, others), fleet(group, `${others} mail`));
     expect(plan.result).toBe('a b c | d e');
     expect(plan.warning('pin-differs')?.message).toBeUndefined();
   });

@@ -35211,8 +35211,8 @@ function newestSnapshot({ datastores }, hosts) {
 /* harmony export */   y9: () => (/* binding */ adviseOnBudgets)
 /* harmony export */ });
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38846);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
 
 
 
@@ -35229,21 +35229,21 @@ function adviseOnBudgets(pods, view) {
     const edits = pods.map((pod) => chooseEdit(pod, view));
     const sentences = edits.map(([before, , after]) => {
         const objects = edits.flatMap((other) => (other[0] === before && other[2] === after ? other[1] : []));
-        return before + (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .listObjects */ .L)([...new Set(objects)]) + after;
+        return before + (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)([...new Set(objects)]) + after;
     });
     return [...new Set(sentences)];
 }
 function chooseEdit(pod, { budgets, otherNodes }) {
-    const [budget, ...others] = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets);
+    const [budget, ...others] = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .findBudgets */ .o$)(pod, budgets);
     if (budget === undefined || others.length > 0)
-        return ['Make only one budget select ', (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(pod), '.'];
-    const name = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(budget);
-    if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isInstanceManager */ .Ng)(pod)) {
+        return ['Make only one budget select ', (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .keyOf */ .TN)(pod), '.'];
+    const name = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .keyOf */ .TN)(budget);
+    if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isInstanceManager */ .Ng)(pod)) {
         const fix = 'Give each volume a replica on another node, or change the setting node-drain-policy.';
         return ['Longhorn keeps the budget ', name, ` while a volume is attached there or has no other replica. ${fix}`];
     }
     if (budget.owner !== null) {
-        const owner = `${budget.owner.kind} ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)({ ...budget, name: budget.owner.name })}`;
+        const owner = `${budget.owner.kind} ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .keyOf */ .TN)({ ...budget, name: budget.owner.name })}`;
         if (budget.owner.apiVersion?.startsWith('postgresql.cnpg.io/'))
             return ['Set enablePDB: false in ', owner, ', or add a healthy instance on another node.'];
         return ['An operator would undo an edit of the budget, so turn the budget off in ', owner, '.'];
@@ -35254,14 +35254,14 @@ function chooseEdit(pod, { budgets, otherNodes }) {
         return ['Set unhealthyPodEvictionPolicy: AlwaysAllow in the budget ', name, ', or repair its unready pods.'];
     if (budget.slack > 0)
         return ['Relax the budget ', name, ', or let all its pods become ready on other nodes.'];
-    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isReplica */ .Pk)(pod))
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isReplica */ .Pk)(pod))
         return ['Delete the budget ', name, '.'];
     const add = !budget.isRelative && otherNodes.admits(pod) ? 'Add a replica or relax' : 'Relax';
     return [`${add} the budget: replace the limit of `, name, ' with maxUnavailable: 1.'];
 }
 function describeBudgets(pod, budgets) {
-    return (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets)
-        .map((budget) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(budget) + (budget.fault === null ? '' : `, which cannot be evaluated: ${budget.fault}`))
+    return (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .findBudgets */ .o$)(pod, budgets)
+        .map((budget) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .keyOf */ .TN)(budget) + (budget.fault === null ? '' : `, which cannot be evaluated: ${budget.fault}`))
         .join(' and ');
 }
 
@@ -35279,8 +35279,8 @@ function describeBudgets(pod, budgets) {
 /* harmony export */   yP: () => (/* binding */ findShortfalls),
 /* harmony export */   zy: () => (/* binding */ isSystemDeployment)
 /* harmony export */ });
-/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38846);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71623);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
 
 
 const ELSEWHERE = ' on other nodes';
@@ -35292,20 +35292,20 @@ function parseWorkload(key) {
     return kind === undefined ? null : { kind, namespace, name };
 }
 function isSystemDeployment(key) {
-    return key.startsWith(`Deployment ${_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .SYSTEM_NAMESPACE */ .eG}/`);
+    return key.startsWith(`Deployment ${_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .SYSTEM_NAMESPACE */ .eG}/`);
 }
 function workloadKey(namespace, { apiVersion = '', kind, name }) {
     const [group = ''] = apiVersion.split('/');
     return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
 }
 function groupPodsByWorkload({ pods, replicaSets, nodes }, node) {
-    const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(set)}`, set]));
-    const counted = pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) || (!pod.ready && isStranded(pod, nodes, node)));
+    const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(set)}`, set]));
+    const counted = pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) || (!pod.ready && isStranded(pod, nodes, node)));
     return Map.groupBy(counted, (pod) => {
         if (pod.controller === null)
             return NO_WORKLOAD;
         const own = workloadKey(pod.namespace, pod.controller);
-        if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isEvictable */ .ex)(pod))
+        if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod))
             return pod.node === node ? own : own + ELSEWHERE;
         const set = sets.get(own);
         if (set?.replicas === 0)
@@ -35318,12 +35318,12 @@ function isAsleep({ name, ready }, changing) {
 }
 function isStranded(pod, nodes, node) {
     const isOnSleepingNode = nodes.some((each) => each.name === pod.node && isAsleep(each, node));
-    return isOnSleepingNode && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isFinished */ .$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
+    return isOnSleepingNode && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isFinished */ .$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
 }
 const countReady = (pods = []) => pods.filter(({ ready }) => ready).length;
 function computeBaseline(snapshot, { node, startsServer, runners, now }, earlier) {
-    const endsByItself = (pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isJobPod */ .NH)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isWorkflowPod */ .$E)(pod) || runners.includes((0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(pod));
-    const isAffected = (pod) => pod.node === node || (startsServer && pod.namespace === _workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .SYSTEM_NAMESPACE */ .eG && pod.controller?.kind !== 'Node');
+    const endsByItself = (pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isJobPod */ .NH)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .hasRunnerOwner */ .QP)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isWorkflowPod */ .$E)(pod) || runners.includes((0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(pod));
+    const isAffected = (pod) => pod.node === node || (startsServer && pod.namespace === _workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .SYSTEM_NAMESPACE */ .eG && pod.controller?.kind !== 'Node');
     const mustReturn = (pod) => isAffected(pod) && !endsByItself(pod);
     const works = (pod) => pod.ready && now - pod.previousStartAt > CRASH_LOOP_SECONDS * 1000;
     const baseline = { ...earlier };
@@ -35350,7 +35350,7 @@ function migrateKey(key, { replicaSets }) {
     if (!key.startsWith('ReplicaSet '))
         return key;
     const withoutHash = (text) => text.replace(/-\w+$/, '');
-    const set = replicaSets.find((each) => key === `ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(each)}`) ??
+    const set = replicaSets.find((each) => key === `ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(each)}`) ??
         replicaSets.find((each) => withoutHash(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
     return set?.controller ? workloadKey(set.namespace, set.controller) : key;
 }
@@ -35364,7 +35364,7 @@ function describeShortfall(shortfall, demand, wait) {
     if (ready >= needed)
         return null;
     const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
-    const detail = example === undefined ? '' : `: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .describeUnready */ .On)(example)}`;
+    const detail = example === undefined ? '' : `: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnready */ .On)(example)}`;
     return `${key} (${ready} of ${needed} pods ready${detail})`;
 }
 function countWantedPods({ kind, namespace, name, before, pods }, demand, snapshot) {
@@ -35375,24 +35375,24 @@ function countWantedPods({ kind, namespace, name, before, pods }, demand, snapsh
     if (demand.daemons === null) {
         return demand.replicas ?? (snapshot.staysCordoned ? pods.length : Math.max(before, pods.length));
     }
-    const existing = snapshot.pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
+    const existing = snapshot.pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
     return pods.length + Math.max(0, demand.daemons - existing.length);
 }
 function isExcused(pod, wait) {
     const { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected, unrepaired } = wait;
     if (isStranded(pod, nodes, node) || unrepaired?.includes(pod.node))
         return true;
-    const isRejected = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isEvictable */ .ex)(pod) && pod.node === '' && pod.schedulingError !== '';
+    const isRejected = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod) && pod.node === '' && pod.schedulingError !== '';
     if (!isRejected)
         return false;
     if (skipsRejected)
         return true;
     const asleep = nodes.filter((each) => isAsleep(each, node));
-    const fits = (among) => new _scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .Placement */ .W(among.map(_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .asReadyAndUncordoned */ .uF), pods.filter(_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV), []).admits(pod);
+    const fits = (among) => new _scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .Placement */ .W(among.map(_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .asReadyAndUncordoned */ .uF), pods.filter(_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV), []).admits(pod);
     if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each))))
         return true;
     const own = nodes.find(({ name }) => name === node);
-    return skipsPodsNotAdmitted && own !== undefined && (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .whyNotPlaceable */ .ZG)(pod, (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_1__/* .asReadyAndUncordoned */ .uF)(own)) !== null;
+    return skipsPodsNotAdmitted && own !== undefined && (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .whyNotPlaceable */ .ZG)(pod, (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .asReadyAndUncordoned */ .uF)(own)) !== null;
 }
 
 
@@ -35444,8 +35444,8 @@ function scaleDnsArguments(replicas) {
 /* harmony export */ });
 /* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58889);
 /* harmony import */ var _host_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65139);
-/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38846);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71623);
 
 
 
@@ -35460,7 +35460,7 @@ const REASONS = {
 };
 function decideFate(pod, rules, around) {
     const stays = (why) => ({ kind: 'stays', why });
-    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isEvictable */ .ex)(pod))
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isEvictable */ .ex)(pod))
         return stays('belongs to its node');
     if (isAwaited(pod, rules, around))
         return { kind: 'awaited' };
@@ -35495,7 +35495,7 @@ function listReasonsToStay({ keepsBlocked, keepsTied }) {
     return keepsBlocked ? Object.values(REASONS).filter((reason) => keepsTied || reason !== REASONS.tied) : [];
 }
 function isWorkload(pod, { isRunner }) {
-    return (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isActivePod */ .OV)(pod) && !isRunner(pod) && !(0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isVolumeHelper */ .J1)(pod);
+    return (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isActivePod */ .OV)(pod) && !isRunner(pod) && !(0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isVolumeHelper */ .J1)(pod);
 }
 function isBarePod(pod, view) {
     return pod.controller === null && isWorkload(pod, view);
@@ -35511,7 +35511,7 @@ function explainWhyCannotStay(pod, rules, { otherNodes, budgets }) {
         return null;
     if (!pod.restarts)
         return `${REASONS.bare}, and its restartPolicy is Never`;
-    const isProtected = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(pod, budgets).length > 0 && !rules.overrides?.includes('disruption-budgets');
+    const isProtected = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).length > 0 && !rules.overrides?.includes('disruption-budgets');
     return isProtected ? `${REASONS.bare}, and a restart would bypass its disruption budget` : null;
 }
 function isAwaited(pod, rules, view) {
@@ -35522,14 +35522,14 @@ function isAwaited(pod, rules, view) {
 }
 const isBackingOff = ({ waitingReason }) => /BackOff|Err/.test(waitingReason);
 function isJobAtWork(pod, view) {
-    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isJobPod */ .NH)(pod) || !isWorkload(pod, view))
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isJobPod */ .NH)(pod) || !isWorkload(pod, view))
         return false;
     const isStarting = view.now - pod.startedAt < STARTUP_SECONDS * 1000;
     return pod.hasRunningContainer || (!isBackingOff(pod) && (pod.phase === 'Running' || isStarting));
 }
 function isRunningHelm(pod) {
     const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
-    return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
+    return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
 }
 function decideIfBlocked(pod, rules) {
     const { keepsBlocked, keepsUnready, ifLeft, overrides } = rules;
@@ -35539,9 +35539,9 @@ function decideIfBlocked(pod, rules) {
 }
 const [FIRST, SECOND, LAST] = [0, 1, 2];
 function turnOf(pod, loss, { budgets, otherNodes }) {
-    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .isBlockedByBudget */ .Pc)(pod, budgets))
+    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .isBlockedByBudget */ .Pc)(pod, budgets))
         return FIRST;
-    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(pod, budgets).length > 0)
+    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).length > 0)
         return otherNodes.admits(pod) ? FIRST : SECOND;
     if (!otherNodes.admits(pod))
         return LAST;
@@ -35553,9 +35553,9 @@ function selectDue(leaving, { budgets, otherNodes }) {
         return among.filter(({ turn }) => turn === first);
     };
     const due = earliest(leaving);
-    const awaitsLonghorn = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isLonghornPod */ .P9)(pod));
+    const awaitsLonghorn = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isLonghornPod */ .P9)(pod));
     const early = awaitsLonghorn ? earliest(leaving.filter(({ pod }) => otherNodes.mayAttachVolume(pod))) : [];
-    return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .findBudgets */ .o$)(a.pod, budgets).length);
+    return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(a.pod, budgets).length);
 }
 
 
@@ -35711,7 +35711,9 @@ function applyChanges(nodes, changes) {
 /* harmony export */   o$: () => (/* binding */ findBudgets),
 /* harmony export */   uF: () => (/* binding */ asReadyAndUncordoned)
 /* harmony export */ });
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35498);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94834);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35498);
+
 
 function satisfies(labels, { key, operator, values = [] }) {
     const value = Object.hasOwn(labels, key) ? labels[key] : undefined;
@@ -35750,8 +35752,13 @@ function tolerates(tolerations, taint) {
 function findBudgets(pod, budgets) {
     if (pod.phase === 'Pending')
         return [];
-    return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
+    const byLabel = indexBudgets(budgets);
+    return [[], ...Object.entries(pod.labels)]
+        .flatMap((label) => byLabel.get(String(label)) ?? [])
+        .filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels))
+        .sort((a, b) => budgets.indexOf(a) - budgets.indexOf(b));
 }
+const indexBudgets = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)((budgets) => Map.groupBy(budgets, ({ selector }) => String(Object.entries(selector?.matchLabels ?? {})[0] ?? [])));
 function isBlockedByBudget(pod, budgets) {
     const [budget, ...others] = findBudgets(pod, budgets);
     return others.length > 0 || (budget?.disruptionsAllowed === 0 && (pod.ready || !budget.exemptsUnready));
@@ -35821,7 +35828,7 @@ class Placement {
         const anyLacksVolume = byObstacle.delete(NO_VOLUME);
         const causes = [...byObstacle].map(([obstacle, nodes]) => {
             const names = [...new Set(nodes.map(({ name }) => name))];
-            return `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_0__/* .listNames */ .Zv)(names, NAMED_NODES)} ${names.length === 1 ? 'is' : 'are'} ${obstacle}`;
+            return `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_1__/* .listNames */ .Zv)(names, NAMED_NODES)} ${names.length === 1 ? 'is' : 'are'} ${obstacle}`;
         });
         if (anyLacksVolume)
             causes.push('no other node has its volume');
@@ -35849,36 +35856,36 @@ class Placement {
 /* harmony export */   l$: () => (/* binding */ describePlaceable),
 /* harmony export */   pb: () => (/* binding */ lastingPods)
 /* harmony export */ });
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19209);
-/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38846);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71623);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
 
 
 
 function describePlaceable(placeable) {
-    return 'uid' in placeable ? (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(placeable) : `those of the runner scale set ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(placeable)}`;
+    return 'uid' in placeable ? (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(placeable) : `those of the runner scale set ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(placeable)}`;
 }
 function lastingPods({ pods }) {
-    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isWorkflowPod */ .$E)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isJobPod */ .NH)(pod));
+    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .hasRunnerOwner */ .QP)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isWorkflowPod */ .$E)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isJobPod */ .NH)(pod));
 }
 function replaceablePods({ pods, scaleSets }) {
-    const hasScaleSet = ({ namespace, controller }) => controller?.kind === 'EphemeralRunner' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(scaleSets, []).some((set) => set.namespace === namespace);
-    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isActivePod */ .OV)(pod) && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isEvictable */ .ex)(pod) && pod.controller !== null && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isWorkflowPod */ .$E)(pod) && !hasScaleSet(pod));
+    const hasScaleSet = ({ namespace, controller }) => controller?.kind === 'EphemeralRunner' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(scaleSets, []).some((set) => set.namespace === namespace);
+    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod) && pod.controller !== null && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isWorkflowPod */ .$E)(pod) && !hasScaleSet(pod));
 }
 const UNSCHEDULABLE_FIX = 'Add the toleration, label or capacity that is missing.';
 function describeUnschedulable(workloads) {
     const { nodes, volumes, scaleSets } = workloads;
     if (nodes.kind === 'unknown')
         return null;
-    const placement = new _scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .Placement */ .W(nodes.value.map(_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .asReadyAndUncordoned */ .uF), lastingPods(workloads), (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(volumes, []));
+    const placement = new _scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .Placement */ .W(nodes.value.map(_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .asReadyAndUncordoned */ .uF), lastingPods(workloads), (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(volumes, []));
     const unscheduled = replaceablePods(workloads).filter((pod) => pod.node === '' && !placement.admits(pod));
-    const scaleSetsWithoutNode = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(scaleSets, []).filter((set) => !placement.admits(set));
+    const scaleSetsWithoutNode = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(scaleSets, []).filter((set) => !placement.admits(set));
     const descriptions = [...unscheduled, ...scaleSetsWithoutNode].map((each) => `${describePlaceable(each)} (${placement.explain(each)})`);
     if (descriptions.length === 0)
         return null;
     const isStateful = unscheduled.some(({ controller }) => controller?.kind === 'StatefulSet');
     const hint = isStateful ? ' After editing a StatefulSet, delete its Pending pod.' : '';
-    return `No node can run these pods: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .listObjects */ .L)(descriptions)}. ${UNSCHEDULABLE_FIX}${hint}`;
+    return `No node can run these pods: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .listObjects */ .L)(descriptions)}. ${UNSCHEDULABLE_FIX}${hint}`;
 }
 
 

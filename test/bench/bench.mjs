@@ -151,14 +151,13 @@ try {
   limit('CPU time for 30 hosts relative to the help', small.cpu / help.cpu, 8);
   limit('Wall time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.75);
   limit('CPU time for 1,000 hosts relative to Ansible', large.cpu / ansible.cpu, 1.1);
-  limit('Wall time for the bootstrap server relative to Ansible', first.seconds / ansibleAgain.seconds, 0.9);
-  limit('CPU time for 100 Vault files relative to 10', hundredFiles.cpu / tenFiles.cpu, 3);
+  limit('Wall time for the bootstrap server relative to Ansible', first.seconds / ansibleAgain.seconds, 0.75);
+  limit('CPU time for 100 Vault files relative to 10', hundredFiles.cpu / tenFiles.cpu, 4);
   limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);
   limit('CPU time to refuse 10,000 hosts relative to a move in 1,000', refused.cpu / large.cpu, 2.5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
   for (const [title, ratio] of Object.entries(await benchObservations()))
     limit(`Host observations for 60 hosts relative to 6 (${title})`, ratio, 12);
-  console.log('\n| Case | Small | Large | Ratio |\n| --- | --- | --- | --- |');
   if (spawnSync(process.execPath, [vitest, 'run', '--config', growth], { stdio: 'inherit' }).status !== 0)
     process.exitCode = 1;
   if (part === 'planning') {

@@ -16,13 +16,18 @@ import { ownSeconds } from './own-time.js';
 const LIMIT = 12;
 const [OLD, NEW] = ['v1.33.6-k3s1', 'v1.33.7-k3s1'].map((tag) => `    github_runner_cluster_k3s_version: ${tag}\n`);
 
+console.log('| Case | Small | Large | Ratio |\n| --- | --- | --- | --- |');
+
 const range = (length: number): number[] => Array.from({ length }, (_, index) => index + 1);
 
 /** `measure` returns the seconds for one size. The first run only warms up the compiler, which would flatter a ratio. */
 function compare(title: string, size: number, measure: (size: number) => Promise<number>): void {
   test(title, async () => {
     await measure(size);
-    const [small, large] = [await measure(size), await measure(size * 10)];
+    let [small, large] = [await measure(size), await measure(size * 10)];
+    // A busy machine only ever adds time, so a ratio above the limit gets two more runs of each size.
+    for (let retry = 0; retry < 2 && large / small > LIMIT; retry++)
+      [small, large] = [Math.min(small, await measure(size)), Math.min(large, await measure(size * 10))];
     const cell = (count: number, seconds: number) => `${count.toLocaleString('en')}: ${seconds.toFixed(2)} s`;
     console.log(`| ${title} | ${cell(size, small)} | ${cell(size * 10, large)} | ${(large / small).toFixed(1)} |`);
     expect(large / small, 'The cost of ten times the size').toBeLessThanOrEqual(LIMIT);

@@ -1,5 +1,6 @@
 // Kubernetes' selectors, and the scheduler's most common filters.
 
+import { memoize } from '#core/cache/memoize.js';
 import { listNames } from '#core/text/lists.js';
 import type { Taint } from '../role-change/taints.js';
 import type {
@@ -64,8 +65,17 @@ export function tolerates(tolerations: readonly Toleration[], taint: Taint): boo
 /** The budgets that apply to an eviction of the pod. A Pending pod is exempt. */
 export function findBudgets(pod: Pod, budgets: readonly DisruptionBudget[]): readonly DisruptionBudget[] {
   if (pod.phase === 'Pending') return [];
-  return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
+  const byLabel = indexBudgets(budgets);
+  return [[], ...Object.entries(pod.labels)]
+    .flatMap((label) => byLabel.get(String(label)) ?? [])
+    .filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels))
+    .sort((a, b) => budgets.indexOf(a) - budgets.indexOf(b));
 }
+
+/** By the first label that a budget requires, if any, so that a pod is not compared with every budget. */
+const indexBudgets = memoize((budgets: readonly DisruptionBudget[]) =>
+  Map.groupBy(budgets, ({ selector }) => String(Object.entries(selector?.matchLabels ?? {})[0] ?? [])),
+);
 
 /** Whether the budgets refuse the pod's eviction now. The Eviction API refuses any pod that has several. */
 export function isBlockedByBudget(pod: Pod, budgets: readonly DisruptionBudget[]): boolean {

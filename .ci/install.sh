@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, etcd, a running Docker Engine,
-# and Kubernetes, act, actionlint, gh and sops from conda-forge (with micromamba). Also raises the inotify limit.
+# and Kubernetes, act, actionlint, gh, sops and the runner's Node.js from conda-forge (with micromamba). Also raises the
+# inotify limit.
 # Safe to run again: it does only what is missing. Needs root, or sudo without a password.
 set -euo pipefail
 
@@ -13,6 +14,8 @@ CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-clien
 TOOLS=/opt/fleet-role-tools
 # The sh of the macOS-like hosts. It has its own prefix so that it is never on the PATH.
 MAC_TOOLS=/opt/fleet-role-mac
+# The Node.js with which GitHub's runner starts the Action. .ci/run passes it to the tests.
+RUNNER_TOOLS=/opt/fleet-role-runner
 # Debian 12 has only Compose 1 and etcd 3.4. The binaries of the next release run here as they are.
 NEXT_SUITE=trixie
 ETCD_VERSION=3.5.16
@@ -41,7 +44,7 @@ install_packages() {
     apt-get -q -y -o DPkg::Lock::Timeout=300 install --no-install-recommends "${missing[@]}" >&2
 }
 
-# conda_prefix PREFIX PACKAGE...
+# conda_prefix PREFIX ARGUMENT...
 conda_prefix() {
   local micromamba prefix=$1
   shift
@@ -49,15 +52,16 @@ conda_prefix() {
   micromamba=$(command -v micromamba) || { say 'micromamba is not on the PATH: install it and run this again'; return 1; }
   say "conda-forge: $*"
   as_root rm -rf "$prefix"
-  # The Go programs are self-contained. actionlint uses Debian's shellcheck, and bash its libraries.
-  as_root "$micromamba" create -q -y -p "$prefix" --override-channels -c conda-forge --no-deps "$@" >&2
+  as_root "$micromamba" create -q -y -p "$prefix" --override-channels -c conda-forge "$@" >&2
   printf '%s\n' "$*" | as_root tee "$prefix/versions" >/dev/null
 }
 
 install_conda_packages() {
   local name
-  conda_prefix "$TOOLS" "${CONDA_PACKAGES[@]}"
-  conda_prefix "$MAC_TOOLS" bash=4.4.18
+  # The Go programs are self-contained. actionlint uses Debian's shellcheck, and bash its libraries.
+  conda_prefix "$TOOLS" --no-deps "${CONDA_PACKAGES[@]}"
+  conda_prefix "$MAC_TOOLS" --no-deps bash=4.4.18
+  conda_prefix "$RUNNER_TOOLS" nodejs=24.16.0
   for name in act actionlint gh sops; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
 }
 

@@ -10,9 +10,8 @@ updates:
     groups:
       packages:
         update-types: [minor, patch]
-    # These follow `runs.using` in action.yml.
+    # This follows `runs.using` in action.yml.
     ignore:
-      - { dependency-name: node, update-types: ["version-update:semver-major"] }
       - { dependency-name: "@types/node", update-types: ["version-update:semver-major"] }
   - package-ecosystem: npm
     directory: /.github/release

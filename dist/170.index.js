@@ -533,6 +533,24 @@ function findTextCursor(o, s, l, i) {
   return h + e;
 }
 
+function diffLines(e, t) {
+  if (e === t) return;
+  const i = e.split(`
+`), s = t.split(`
+`), r = Math.max(i.length, s.length), f = [];
+  for (let n = 0; n < r; n++)
+    i[n] !== s[n] && f.push(n);
+  return {
+    lines: f,
+    numLinesBefore: i.length,
+    numLinesAfter: s.length,
+    numLines: r
+  };
+}
+function isInsideSurrogate(e, t) {
+  return (e.codePointAt(t - 1) ?? 0) > 65535;
+}
+
 const a$1 = ["up", "down", "left", "right", "space", "enter", "cancel"], t = [
   "January",
   "February",
@@ -609,21 +627,6 @@ function isActionKey(n, e) {
   return false;
 }
 
-function diffLines(i, s) {
-  if (i === s) return;
-  const e = i.split(`
-`), t = s.split(`
-`), r = Math.max(e.length, t.length), f = [];
-  for (let n = 0; n < r; n++)
-    e[n] !== t[n] && f.push(n);
-  return {
-    lines: f,
-    numLinesBefore: e.length,
-    numLinesAfter: t.length,
-    numLines: r
-  };
-}
-
 const R = globalThis.process.platform.startsWith("win");
 const CANCEL_SYMBOL = Symbol("clack:cancel");
 function dist_isCancel(e) {
@@ -639,13 +642,13 @@ function dist_block({
   overwrite: o = true,
   hideCursor: n = true
 } = {}) {
-  const s = f$1.createInterface({
+  const s = f$2.createInterface({
     input: e,
     output: r,
     prompt: "",
     tabSize: 1
   });
-  f$1.emitKeypressEvents(e, s), e instanceof ReadStream && e.isTTY && e.setRawMode(true);
+  f$2.emitKeypressEvents(e, s), e instanceof ReadStream && e.isTTY && e.setRawMode(true);
   const t = (l, { name: i, sequence: p }) => {
     const w = String(l);
     if (isActionKey([w, i, p], "cancel")) {
@@ -654,8 +657,8 @@ function dist_block({
     }
     if (!o) return;
     const c = i === "return" ? 0 : -1, a = i === "return" ? -1 : 0;
-    f$1.moveCursor(r, c, a, () => {
-      f$1.clearLine(r, 1, () => {
+    f$2.moveCursor(r, c, a, () => {
+      f$2.clearLine(r, 1, () => {
         e.once("keypress", t);
       });
     });
@@ -686,7 +689,7 @@ function dist_runValidation(e, a) {
   return e(a);
 }
 
-let C$1 = class C {
+class E {
   input;
   output;
   _abortSignal;
@@ -711,7 +714,7 @@ let C$1 = class C {
   }
   constructor(t, e = true) {
     const { input: i = external_node_process_.stdin, output: s = external_node_process_.stdout, render: r, signal: n, ...o } = t;
-    this.opts = o, this.onKeypress = this.onKeypress.bind(this), this.close = this.close.bind(this), this.render = this.render.bind(this), this._render = r.bind(this), this._track = e, this._abortSignal = n, this.input = i, this.output = s;
+    this.opts = o, this.onKeypress = this.onKeypress.bind(this), this.onInputEnd = this.onInputEnd.bind(this), this.close = this.close.bind(this), this.render = this.render.bind(this), this._render = r.bind(this), this._track = e, this._abortSignal = n, this.input = i, this.output = s;
   }
   /**
    * Unsubscribe all listeners
@@ -760,13 +763,7 @@ let C$1 = class C {
       if (this._abortSignal) {
         if (this._abortSignal.aborted)
           return this.state = "cancel", this.close(), t(CANCEL_SYMBOL);
-        this._abortSignal.addEventListener(
-          "abort",
-          () => {
-            this.state = "cancel", this.close();
-          },
-          { once: true }
-        );
+        this._abortSignal.addEventListener("abort", this.#t, { once: true });
       }
       this.rl = external_node_readline_.createInterface({
         input: this.input,
@@ -778,8 +775,11 @@ let C$1 = class C {
         this.output.write(dist_cursor.show), this.output.off("resize", this.render), setRawMode(this.input, false), t(this.value);
       }), this.once("cancel", () => {
         this.output.write(dist_cursor.show), this.output.off("resize", this.render), setRawMode(this.input, false), t(CANCEL_SYMBOL);
-      });
+      }), this.input.readableEnded ? this.onInputEnd() : this.input.once("end", this.onInputEnd);
     });
+  }
+  onInputEnd() {
+    this.state === "submit" || this.state === "cancel" || (this.state = "cancel", this.emit("finalize"), this.render(), this.close());
   }
   _isActionKey(t, e) {
     return t === "	";
@@ -800,17 +800,25 @@ let C$1 = class C {
     if (this.state !== "validating") {
       if (this._track && e.name !== "return" && (e.name && this._isActionKey(t, e) && this.rl?.write(null, { ctrl: true, name: "h" }), this._cursor = this.rl?.cursor ?? 0, this._setUserInput(this.rl?.line)), this.state === "error" && (this.state = "active"), e?.name && (!this._track && dist_settings.aliases.has(e.name) && this.emit("cursor", dist_settings.aliases.get(e.name)), dist_settings.actions.has(e.name) && this.emit("cursor", e.name)), t && (t.toLowerCase() === "y" || t.toLowerCase() === "n") && this.emit("confirm", t.toLowerCase() === "y"), this.emit("key", t, e), e?.name === "return" && this._shouldSubmit(t, e)) {
         if (this.opts.validate) {
-          const i = dist_runValidation(this.opts.validate, this.value);
-          let s;
-          i instanceof Promise ? (this.state = "validating", this.render(), s = await i) : s = i, s && (this.error = s instanceof Error ? s.message : s, this.state = "error", this.rl?.write(this.userInput));
+          let i;
+          try {
+            const s = dist_runValidation(this.opts.validate, this.value);
+            s instanceof Promise ? (this.state = "validating", this.render(), i = await s) : i = s;
+          } catch (s) {
+            i = s instanceof Error ? s : String(s) || "Validation failed";
+          }
+          i && (this.error = i instanceof Error ? i.message : i, this.state = "error", this.rl?.write(this.userInput));
         }
         this.state !== "error" && (this.state = "submit");
       }
       isActionKey([t, e?.name, e?.sequence], "cancel") && (this.state = "cancel"), (this.state === "submit" || this.state === "cancel") && this.emit("finalize"), this.render(), (this.state === "submit" || this.state === "cancel") && this.close();
     }
   }
+  #t = () => {
+    this.state = "cancel", this.emit("finalize"), this.render(), this.close();
+  };
   close() {
-    this.input.unpipe(), this.input.removeListener("keypress", this.onKeypress), this.output.write(`
+    this._abortSignal?.removeEventListener("abort", this.#t), this.input.unpipe(), this.input.removeListener("keypress", this.onKeypress), this.input.removeListener("end", this.onInputEnd), this.output.write(`
 `), setRawMode(this.input, false), this.rl?.close(), this.rl = void 0, this.emit(`${this.state}`, this.value), this.unsubscribe();
   }
   restoreCursor() {
@@ -845,8 +853,8 @@ let C$1 = class C {
             if (s < r)
               n = s;
             else {
-              const h = n - r;
-              h > 0 && this.output.write(dist_cursor.move(0, h));
+              const p = n - r;
+              p > 0 && this.output.write(dist_cursor.move(0, p));
             }
             this.output.write(dist_erase.down());
             const m = t.split(`
@@ -861,22 +869,22 @@ let C$1 = class C {
       this.output.write(t), this.state === "initial" && (this.state = "active"), this._prevFrame = t;
     }
   }
-};
+}
 
-function p$1(l, e) {
+function m(l, e) {
   if (l === void 0 || e.length === 0)
     return 0;
   const i = e.findIndex((s) => s.value === l);
   return i !== -1 ? i : 0;
 }
-function m(l, e) {
+function g(l, e) {
   return (e.label ?? String(e.value)).toLowerCase().includes(l.toLowerCase());
 }
-function g(l, e) {
+function V(l, e) {
   if (e)
     return l ? e : e[0];
 }
-let T$1 = class T extends C$1 {
+let T$1 = class T extends E {
   filteredOptions;
   multiple;
   isNavigating = false;
@@ -896,8 +904,8 @@ let T$1 = class T extends C$1 {
       return (0,external_node_util_.styleText)(["inverse", "hidden"], "_");
     if (this._cursor >= this.userInput.length)
       return `${this.userInput}\u2588`;
-    const e = this.userInput.slice(0, this.cursor), t = this.userInput.slice(this.cursor, this.cursor + 1), i = this.userInput.slice(this.cursor + 1);
-    return `${e}${(0,external_node_util_.styleText)("inverse", t)}${i}`;
+    const e = this._cursor + (isInsideSurrogate(this.userInput, this._cursor + 1) ? 2 : 1), t = this.userInput.slice(0, this._cursor), i = this.userInput.slice(this._cursor, e), s = this.userInput.slice(e);
+    return `${t}${(0,external_node_util_.styleText)("inverse", i)}${s}`;
   }
   get options() {
     return typeof this.#i == "function" ? this.#i() : this.#i;
@@ -905,32 +913,34 @@ let T$1 = class T extends C$1 {
   constructor(e) {
     super(e), this.#i = e.options, this.#n = e.placeholder, this.#l = e.completeOnTab === true;
     const t = this.options;
-    this.filteredOptions = [...t], this.multiple = e.multiple === true, this.#t = typeof e.options == "function" ? e.filter : e.filter ?? m;
+    this.filteredOptions = [...t], this.multiple = e.multiple === true, this.#t = typeof e.options == "function" ? e.filter : e.filter ?? g;
     let i;
-    if (e.initialValue && Array.isArray(e.initialValue) ? this.multiple ? i = e.initialValue : i = e.initialValue.slice(0, 1) : !this.multiple && this.options.length > 0 && (i = [this.options[0]?.value]), i)
-      for (const s of i) {
-        const n = t.findIndex((r) => r.value === s);
-        n !== -1 && (this.toggleSelected(s), this.#e = n);
+    if (e.initialValue && Array.isArray(e.initialValue) && (this.multiple ? i = e.initialValue : i = e.initialValue.slice(0, 1)), i)
+      for (const n of i) {
+        const u = t.findIndex((o) => o.value === n);
+        u !== -1 && (this.multiple || !t[u]?.disabled) && (this.toggleSelected(n), this.#e = u);
       }
-    this.focusedValue = this.options[this.#e]?.value, this.on("key", (s, n) => this.#u(s, n)), this.on("userInput", (s) => this.#o(s));
+    this.#e = findCursor(this.#e, 0, this.filteredOptions);
+    const s = this.filteredOptions[this.#e];
+    this.focusedValue = s?.disabled ? void 0 : s?.value, !this.multiple && this.selectedValues.length === 0 && this.focusedValue !== void 0 && (this.selectedValues = [this.focusedValue]), this.on("key", (n, u) => this.#u(n, u)), this.on("userInput", (n) => this.#o(n));
   }
   _isActionKey(e, t) {
     return e === "	" || this.multiple && this.isNavigating && t.name === "space" && e !== void 0 && e !== "";
   }
   #u(e, t) {
-    const i = t.name === "up", s = t.name === "down", n = t.name === "return", r = this.userInput === "" || this.userInput === "	", u = this.#n, d = this.options, c = u !== void 0 && u !== "" && d.some(
-      (o) => !o.disabled && (this.#t ? this.#t(u, o) : true)
+    const i = t.name === "up", s = t.name === "down", n = t.name === "return", u = this.userInput === "" || this.userInput === "	", o = this.#n, h = this.options, c = o !== void 0 && o !== "" && h.some(
+      (r) => !r.disabled && (this.#t ? this.#t(o, r) : true)
     );
-    if (t.name === "tab" && r && c) {
-      this.userInput === "	" && this._clearUserInput(), this._setUserInput(u, true), this.isNavigating = false;
+    if (t.name === "tab" && u && c) {
+      this.userInput === "	" && this._clearUserInput(), this._setUserInput(o, true), this.isNavigating = false;
       return;
     }
     if (t.name === "tab" && this.#l && !this.multiple && this.focusedValue !== void 0) {
-      const o = String(this.focusedValue);
-      this._clearUserInput(), this._setUserInput(o, true), this.isNavigating = false;
+      const r = String(this.focusedValue);
+      this._clearUserInput(), this._setUserInput(r, true), this.isNavigating = false;
       return;
     }
-    i || s ? (this.#e = findCursor(this.#e, i ? -1 : 1, this.filteredOptions), this.focusedValue = this.filteredOptions[this.#e]?.value, this.multiple || (this.selectedValues = [this.focusedValue]), this.isNavigating = true) : n ? this.value = g(this.multiple, this.selectedValues) : this.multiple ? this.focusedValue !== void 0 && (t.name === "tab" || this.isNavigating && t.name === "space") ? this.toggleSelected(this.focusedValue) : this.isNavigating = false : (this.focusedValue && (this.selectedValues = [this.focusedValue]), this.isNavigating = false);
+    i || s ? (this.#e = findCursor(this.#e, i ? -1 : 1, this.filteredOptions), this.focusedValue = this.filteredOptions[this.#e]?.value, this.multiple || (this.selectedValues = [this.focusedValue]), this.isNavigating = true) : n ? this.value = V(this.multiple, this.selectedValues) : this.multiple ? this.focusedValue !== void 0 && (t.name === "tab" || this.isNavigating && t.name === "space") ? this.toggleSelected(this.focusedValue) : this.isNavigating = false : (this.focusedValue && (this.selectedValues = [this.focusedValue]), this.isNavigating = false);
   }
   deselectAll() {
     this.selectedValues = [];
@@ -943,7 +953,7 @@ let T$1 = class T extends C$1 {
       this.#s = e;
       const t = this.options;
       e && this.#t ? this.filteredOptions = t.filter((n) => this.#t?.(e, n)) : this.filteredOptions = [...t];
-      const i = p$1(this.focusedValue, this.filteredOptions);
+      const i = m(this.focusedValue, this.filteredOptions);
       this.#e = findCursor(i, 0, this.filteredOptions);
       const s = this.filteredOptions[this.#e];
       s && !s.disabled ? this.focusedValue = s.value : this.focusedValue = void 0, this.multiple || (this.focusedValue !== void 0 ? this.toggleSelected(this.focusedValue) : this.deselectAll());
@@ -951,7 +961,7 @@ let T$1 = class T extends C$1 {
   }
 };
 
-class r extends C$1 {
+class r extends E {
   get cursor() {
     return this.value ? 0 : 1;
   }
@@ -991,7 +1001,7 @@ function P(r) {
 function p(r) {
   return Number.parseInt((r || "0").replace(/_/g, "0"), 10) || 0;
 }
-function f(r) {
+function f$1(r) {
   return {
     year: p(r.year),
     month: p(r.month),
@@ -1002,7 +1012,7 @@ function c$1(r, t) {
   return new Date(r || 2001, t || 1, 0).getDate();
 }
 function b(r) {
-  const { year: t, month: i, day: s } = f(r);
+  const { year: t, month: i, day: s } = f$1(r);
   if (!t || t < 0 || t > 9999 || !i || i < 1 || i > 12 || !s || s < 1) return;
   const n = new Date(Date.UTC(t, i - 1, s));
   if (!(n.getUTCFullYear() !== t || n.getUTCMonth() !== i - 1 || n.getUTCDate() !== s))
@@ -1030,7 +1040,7 @@ function T(r, t, i, s) {
     max: e && t.year === e.year && t.month === e.month ? e.day : c$1(t.year, t.month)
   };
 }
-class U extends C$1 {
+class U extends E {
   #i;
   #o;
   #t;
@@ -1062,12 +1072,12 @@ class U extends C$1 {
     this._setUserInput(this.#l(this.#t)), this._setValue(C(this.#t) ?? void 0);
   }
   constructor(t) {
-    const i = t.format ? { segments: M(t.format), separator: t.separator ?? "/" } : P(t.locale), s = t.separator ?? i.separator, n = t.format ? M(t.format) : i.segments, e = t.initialValue ?? t.defaultValue, m = e ? {
+    const i = t.format ? { segments: M(t.format), separator: t.separator ?? "/" } : P(t.locale), s = t.separator ?? i.separator, n = t.format ? M(t.format) : i.segments, e = t.initialValue ?? t.defaultValue, h = e ? {
       year: String(e.getUTCFullYear()).padStart(4, "0"),
       month: String(e.getUTCMonth() + 1).padStart(2, "0"),
       day: String(e.getUTCDate()).padStart(2, "0")
-    } : { year: "____", month: "__", day: "__" }, o = n.map((a) => m[a.type]).join(s);
-    super({ ...t, initialUserInput: o }, false), this.#i = n, this.#o = s, this.#t = m, this.#h = t.minDate, this.#u = t.maxDate, this.#r(), this.on("cursor", (a) => this.#f(a)), this.on("key", (a, u) => this.#y(a, u)), this.on("finalize", () => this.#p(t));
+    } : { year: "____", month: "__", day: "__" }, o = n.map((a) => h[a.type]).join(s);
+    super({ ...t, initialUserInput: o }, false), this.#i = n, this.#o = s, this.#t = h, this.#h = t.minDate, this.#u = t.maxDate, this.#r(), this.on("cursor", (a) => this.#f(a)), this.on("key", (a, u) => this.#y(a, u)), this.on("finalize", () => this.#p(t));
   }
   #a() {
     const t = Math.max(0, Math.min(this.#e.segmentIndex, this.#i.length - 1)), i = this.#i[t];
@@ -1088,14 +1098,14 @@ class U extends C$1 {
   #d(t) {
     const i = this.#a();
     if (!i) return;
-    const { segment: s } = i, n = this.#t[s.type], e = !n || n.replace(/_/g, "") === "", m = Number.parseInt((n || "0").replace(/_/g, "0"), 10) || 0, o = T(
+    const { segment: s } = i, n = this.#t[s.type], e = !n || n.replace(/_/g, "") === "", h = Number.parseInt((n || "0").replace(/_/g, "0"), 10) || 0, o = T(
       s.type,
-      f(this.#t),
+      f$1(this.#t),
       this.#h,
       this.#u
     );
     let a;
-    e ? a = t === 1 ? o.min : o.max : a = Math.max(Math.min(o.max, m + t), o.min), this.#t = {
+    e ? a = t === 1 ? o.min : o.max : a = Math.max(Math.min(o.max, h + t), o.min), this.#t = {
       ...this.#t,
       [s.type]: a.toString().padStart(s.len, "0")
     }, this.#n = true, this.#s = null, this.#r();
@@ -1129,33 +1139,38 @@ class U extends C$1 {
       this.inlineError = "";
       const n = this.#a();
       if (!n) return;
-      const e = i.shift ? -1 : 1, m = n.index + e;
-      m >= 0 && m < this.#i.length && (this.#e.segmentIndex = m, this.#e.positionInSegment = 0, this.#n = true);
+      const e = i.shift ? -1 : 1, h = n.index + e;
+      h >= 0 && h < this.#i.length && (this.#e.segmentIndex = h, this.#e.positionInSegment = 0, this.#n = true);
       return;
     }
     if (t && /^[0-9]$/.test(t)) {
       const n = this.#a();
       if (!n) return;
-      const { segment: e } = n, m = !this.#t[e.type].replace(/_/g, "");
-      if (this.#n && this.#s !== null && !m) {
-        const h = this.#s + t, d = { ...this.#t, [e.type]: h }, g = this.#g(d, e);
+      const { segment: e } = n, h = !this.#t[e.type].replace(/_/g, "");
+      if (this.#n && this.#s !== null && !h) {
+        const m = this.#s + t, d = { ...this.#t, [e.type]: m }, g = this.#g(d, e);
         if (g) {
           this.inlineError = g, this.#s = null, this.#n = false;
           return;
         }
-        this.inlineError = "", this.#t[e.type] = h, this.#s = null, this.#n = false, this.#r(), n.index < this.#i.length - 1 && (this.#e.segmentIndex = n.index + 1, this.#e.positionInSegment = 0, this.#n = true);
+        this.inlineError = "", this.#t[e.type] = m, this.#s = null, this.#n = false, this.#r(), n.index < this.#i.length - 1 && (this.#e.segmentIndex = n.index + 1, this.#e.positionInSegment = 0, this.#n = true);
         return;
       }
-      this.#n && !m && (this.#t[e.type] = "_".repeat(e.len), this.#e.positionInSegment = 0), this.#n = false, this.#s = null;
+      this.#n && !h && (this.#t[e.type] = "_".repeat(e.len), this.#e.positionInSegment = 0), this.#n = false, this.#s = null;
       const o = this.#t[e.type], a = o.indexOf("_"), u = a >= 0 ? a : Math.min(this.#e.positionInSegment, e.len - 1);
       if (u < 0 || u >= e.len) return;
       let l = o.slice(0, u) + t + o.slice(u + 1), D = false;
       if (u === 0 && o === "__" && (e.type === "month" || e.type === "day")) {
-        const h = Number.parseInt(t, 10);
-        l = `0${t}`, D = h <= (e.type === "month" ? 1 : 2);
+        const m = Number.parseInt(t, 10);
+        l = `0${t}`, D = m <= (e.type === "month" ? 1 : 3);
       }
-      if (e.type === "year" && (l = (o.replace(/_/g, "") + t).padStart(e.len, "_")), !l.includes("_")) {
-        const h = { ...this.#t, [e.type]: l }, d = this.#g(h, e);
+      if (e.type === "year") {
+        const m = o.replace(/_/g, "");
+        if (m.length >= e.len) return;
+        l = (m + t).padStart(e.len, "_");
+      }
+      if (!l.includes("_")) {
+        const m = { ...this.#t, [e.type]: l }, d = this.#g(m, e);
         if (d) {
           this.inlineError = d;
           return;
@@ -1164,9 +1179,9 @@ class U extends C$1 {
       this.inlineError = "", this.#t[e.type] = l;
       const y = l.includes("_") ? void 0 : b(this.#t);
       if (y) {
-        const { year: h, month: d } = y, g = c$1(h, d);
+        const { year: m, month: d } = y, g = c$1(m, d);
         this.#t = {
-          year: String(Math.max(0, Math.min(9999, h))).padStart(4, "0"),
+          year: String(Math.max(0, Math.min(9999, m))).padStart(4, "0"),
           month: String(Math.max(1, Math.min(12, d))).padStart(2, "0"),
           day: String(Math.max(1, Math.min(g, y.day))).padStart(2, "0")
         };
@@ -1177,14 +1192,14 @@ class U extends C$1 {
     }
   }
   #g(t, i) {
-    const { month: s, day: n } = f(t);
+    const { month: s, day: n } = f$1(t);
     if (i.type === "month" && (s < 0 || s > 12))
       return dist_settings.date.messages.invalidMonth;
     if (i.type === "day" && (n < 0 || n > 31))
       return dist_settings.date.messages.invalidDay(31, "any month");
   }
   #p(t) {
-    const { year: i, month: s, day: n } = f(this.#t);
+    const { year: i, month: s, day: n } = f$1(this.#t);
     if (i && s && n) {
       const e = c$1(i, s);
       this.#t = {
@@ -1196,7 +1211,7 @@ class U extends C$1 {
   }
 }
 
-let u$1 = class u extends C$1 {
+let u$1 = class u extends E {
   options;
   cursor = 0;
   #e;
@@ -1255,8 +1270,13 @@ let u$1 = class u extends C$1 {
   }
 };
 
-const o = /* @__PURE__ */ new Set(["up", "down", "left", "right"]);
-class h extends C$1 {
+const l$1 = /* @__PURE__ */ new Set(["up", "down", "left", "right"]);
+function a(u) {
+  const t = u.charCodeAt(0);
+  return t === 127 || t < 32 && u !== "	" && u !== `
+`;
+}
+class f extends E {
   #t = false;
   #s;
   focused = "editor";
@@ -1266,10 +1286,10 @@ class h extends C$1 {
     const t = this.userInput;
     if (this.cursor >= t.length)
       return `${t}\u2588`;
-    const s = t.slice(0, this.cursor), r = t.slice(this.cursor, this.cursor + 1), i = t.slice(this.cursor + 1);
-    return r === `
-` ? `${s}\u2588
-${i}` : `${s}${(0,external_node_util_.styleText)("inverse", r)}${i}`;
+    const s = this.cursor + (isInsideSurrogate(t, this.cursor + 1) ? 2 : 1), r = t.slice(0, this.cursor), i = t.slice(this.cursor, s), e = t.slice(s);
+    return i === `
+` ? `${r}\u2588
+${e}` : `${r}${(0,external_node_util_.styleText)("inverse", i)}${e}`;
   }
   get cursor() {
     return this._cursor;
@@ -1320,8 +1340,8 @@ ${i}` : `${s}${(0,external_node_util_.styleText)("inverse", r)}${i}`;
       },
       false
     ), s !== void 0 && (this._cursor = s.length), this.#s = t.showSubmit ?? false, this.on("key", (r, i) => {
-      if (i?.name && o.has(i.name)) {
-        this.#t = false, this.#i(i.name);
+      if (i?.name && l$1.has(i.name)) {
+        this.#t = false, this.#i(i.name), isInsideSurrogate(this.userInput, this._cursor) && (this._cursor += i.name === "right" ? 1 : -1);
         return;
       }
       if (r === "	" && this.#s) {
@@ -1330,18 +1350,16 @@ ${i}` : `${s}${(0,external_node_util_.styleText)("inverse", r)}${i}`;
       }
       if (i?.name !== "return") {
         if (this.#t = false, i?.name === "backspace" && this.cursor > 0) {
-          this._setUserInput(
-            this.userInput.slice(0, this.cursor - 1) + this.userInput.slice(this.cursor)
-          ), this._cursor--;
+          const e = this.cursor - (isInsideSurrogate(this.userInput, this.cursor - 1) ? 2 : 1);
+          this._setUserInput(this.userInput.slice(0, e) + this.userInput.slice(this.cursor)), this._cursor = e;
           return;
         }
         if (i?.name === "delete" && this.cursor < this.userInput.length) {
-          this._setUserInput(
-            this.userInput.slice(0, this.cursor) + this.userInput.slice(this.cursor + 1)
-          );
+          const e = this.cursor + (isInsideSurrogate(this.userInput, this.cursor + 1) ? 2 : 1);
+          this._setUserInput(this.userInput.slice(0, this.cursor) + this.userInput.slice(e));
           return;
         }
-        r && (this.#s && this.focused === "submit" && (this.focused = "editor"), this.#r(r ?? ""), this._cursor++);
+        r && !a(r) && (this.#s && this.focused === "submit" && (this.focused = "editor"), this.#r(r ?? ""), this._cursor += r.length);
       }
     }), this.on("userInput", (r) => {
       this._setValue(r);
@@ -1351,7 +1369,7 @@ ${i}` : `${s}${(0,external_node_util_.styleText)("inverse", r)}${i}`;
   }
 }
 
-class a extends C$1 {
+let n$1 = class n extends E {
   options;
   cursor = 0;
   get _value() {
@@ -1361,31 +1379,31 @@ class a extends C$1 {
     return this.options.filter((e) => e.disabled !== true);
   }
   toggleAll() {
-    const e = this._enabledOptions, i = this.value !== void 0 && this.value.length === e.length;
-    this.value = i ? [] : e.map((t) => t.value);
+    const e = this._enabledOptions.map((i) => i.value), t = this.value ?? [], s = t.filter((i) => !e.includes(i)), l = e.every((i) => t.includes(i));
+    this.value = l ? s : [...s, ...e];
   }
   toggleInvert() {
     const e = this.value;
     if (!e)
       return;
-    const i = this._enabledOptions.filter((t) => !e.includes(t.value));
-    this.value = i.map((t) => t.value);
+    const t = this._enabledOptions.map((i) => i.value), s = e.filter((i) => !t.includes(i)), l = t.filter((i) => !e.includes(i));
+    this.value = [...s, ...l];
   }
   toggleValue() {
     this.value === void 0 && (this.value = []);
     const e = this.value.includes(this._value);
-    this.value = e ? this.value.filter((i) => i !== this._value) : [...this.value, this._value];
+    this.value = e ? this.value.filter((t) => t !== this._value) : [...this.value, this._value];
   }
   constructor(e) {
     super(e, false), this.options = e.options, this.value = [...e.initialValues ?? []];
-    const i = Math.max(
-      this.options.findIndex(({ value: t }) => t === e.cursorAt),
+    const t = Math.max(
+      this.options.findIndex(({ value: s }) => s === e.cursorAt),
       0
     );
-    this.cursor = this.options[i]?.disabled ? findCursor(i, 1, this.options) : i, this.on("key", (t, s) => {
-      s.name === "a" && this.toggleAll(), s.name === "i" && this.toggleInvert(), s.name === void 0 && t === "\u3000" && this.toggleValue();
-    }), this.on("cursor", (t) => {
-      switch (t) {
+    this.cursor = this.options[t]?.disabled ? findCursor(t, 1, this.options) : t, this.on("key", (s, l) => {
+      l.name === "a" && this.toggleAll(), l.name === "i" && this.toggleInvert(), l.name === void 0 && s === "\u3000" && this.toggleValue();
+    }), this.on("cursor", (s) => {
+      switch (s) {
         case "left":
         case "up":
           this.cursor = findCursor(this.cursor, -1, this.options);
@@ -1400,9 +1418,9 @@ class a extends C$1 {
       }
     });
   }
-}
+};
 
-class u extends C$1 {
+class u extends E {
   _mask = "\u2022";
   get cursor() {
     return this._cursor;
@@ -1431,7 +1449,7 @@ class u extends C$1 {
   }
 }
 
-let n$1 = class n extends C$1 {
+class n extends E {
   options;
   cursor = 0;
   get _selectedValue() {
@@ -1458,9 +1476,9 @@ let n$1 = class n extends C$1 {
       this.changeValue();
     });
   }
-};
+}
 
-class c extends C$1 {
+class c extends E {
   options;
   cursor = 0;
   constructor(t) {
@@ -1478,15 +1496,15 @@ class c extends C$1 {
   }
 }
 
-class n extends C$1 {
+class dist_l extends E {
   get userInputWithCursor() {
     if (this.state === "submit")
       return this.userInput;
     const t = this.userInput;
     if (this.cursor >= t.length)
       return `${this.userInput}\u2588`;
-    const r = t.slice(0, this.cursor), s = t.slice(this.cursor, this.cursor + 1), e = t.slice(this.cursor + 1);
-    return `${r}${(0,external_node_util_.styleText)("inverse", s)}${e}`;
+    const r = this.cursor + (isInsideSurrogate(t, this.cursor + 1) ? 2 : 1), s = t.slice(0, this.cursor), e = t.slice(this.cursor, r), i = t.slice(r);
+    return `${s}${(0,external_node_util_.styleText)("inverse", e)}${i}`;
   }
   get cursor() {
     return this._cursor;
@@ -1536,8 +1554,8 @@ function isUnicodeSupported() {
 		|| external_node_process_.env.TERMINAL_EMULATOR === 'JetBrains-JediTerm';
 }
 
-const unicode = isUnicodeSupported(), isCI = () => process.env.CI === "true", isTTY = (e) => e.isTTY === true, unicodeOr = (e, o) => unicode ? e : o, S_STEP_ACTIVE = unicodeOr("\u25C6", "*"), S_STEP_CANCEL = unicodeOr("\u25A0", "x"), S_STEP_ERROR = unicodeOr("\u25B2", "x"), S_STEP_SUBMIT = unicodeOr("\u25C7", "o"), S_BAR_START = unicodeOr("\u250C", "T"), S_BAR = unicodeOr("\u2502", "|"), S_BAR_END = unicodeOr("\u2514", "\u2014"), S_BAR_START_RIGHT = unicodeOr("\u2510", "T"), S_BAR_END_RIGHT = unicodeOr("\u2518", "\u2014"), S_RADIO_ACTIVE = unicodeOr("\u25CF", ">"), S_RADIO_INACTIVE = unicodeOr("\u25CB", " "), S_CHECKBOX_ACTIVE = unicodeOr("\u25FB", "[\u2022]"), S_CHECKBOX_SELECTED = unicodeOr("\u25FC", "[+]"), S_CHECKBOX_INACTIVE = unicodeOr("\u25FB", "[ ]"), S_PASSWORD_MASK = unicodeOr("\u25AA", "\u2022"), S_BAR_H = unicodeOr("\u2500", "-"), S_CORNER_TOP_RIGHT = unicodeOr("\u256E", "+"), S_CONNECT_LEFT = unicodeOr("\u251C", "+"), S_CORNER_BOTTOM_RIGHT = unicodeOr("\u256F", "+"), S_CORNER_BOTTOM_LEFT = unicodeOr("\u2570", "+"), S_CORNER_TOP_LEFT = unicodeOr("\u256D", "+"), S_INFO = unicodeOr("\u25CF", "\u2022"), S_SUCCESS = unicodeOr("\u25C6", "*"), S_WARN = unicodeOr("\u25B2", "!"), S_ERROR = unicodeOr("\u25A0", "x"), symbol = (e) => {
-  switch (e) {
+const unicode = isUnicodeSupported(), isCI = () => process.env.CI === "true", isTTY = (o) => o.isTTY === true, unicodeOr = (o, e) => unicode ? o : e, S_STEP_ACTIVE = unicodeOr("\u25C6", "*"), S_STEP_CANCEL = unicodeOr("\u25A0", "x"), S_STEP_ERROR = unicodeOr("\u25B2", "x"), S_STEP_SUBMIT = unicodeOr("\u25C7", "o"), S_BAR_START = unicodeOr("\u250C", "T"), S_BAR = unicodeOr("\u2502", "|"), S_BAR_END = unicodeOr("\u2514", "\u2014"), S_BAR_START_RIGHT = unicodeOr("\u2510", "T"), S_BAR_END_RIGHT = unicodeOr("\u2518", "\u2014"), S_RADIO_ACTIVE = unicodeOr("\u25CF", ">"), S_RADIO_INACTIVE = unicodeOr("\u25CB", " "), S_CHECKBOX_ACTIVE = unicodeOr("\u25FB", "[\u2022]"), S_CHECKBOX_SELECTED = unicodeOr("\u25FC", "[+]"), S_CHECKBOX_INACTIVE = unicodeOr("\u25FB", "[ ]"), S_PASSWORD_MASK = unicodeOr("\u25AA", "\u2022"), S_BAR_H = unicodeOr("\u2500", "-"), S_CORNER_TOP_RIGHT = unicodeOr("\u256E", "+"), S_CONNECT_LEFT = unicodeOr("\u251C", "+"), S_CORNER_BOTTOM_RIGHT = unicodeOr("\u256F", "+"), S_CORNER_BOTTOM_LEFT = unicodeOr("\u2570", "+"), S_CORNER_TOP_LEFT = unicodeOr("\u256D", "+"), S_INFO = unicodeOr("\u25CF", "\u2022"), S_SUCCESS = unicodeOr("\u25C6", "*"), S_WARN = unicodeOr("\u25B2", "!"), S_ERROR = unicodeOr("\u25A0", "x"), symbol = (o) => {
+  switch (o) {
     case "initial":
     case "active":
       return (0,external_node_util_.styleText)("cyan", S_STEP_ACTIVE);
@@ -1550,8 +1568,8 @@ const unicode = isUnicodeSupported(), isCI = () => process.env.CI === "true", is
     case "validating":
       return (0,external_node_util_.styleText)("dim", S_STEP_ACTIVE);
   }
-}, symbolBar = (e) => {
-  switch (e) {
+}, symbolBar = (o) => {
+  switch (o) {
     case "initial":
     case "active":
       return (0,external_node_util_.styleText)("cyan", S_BAR);
@@ -1563,10 +1581,10 @@ const unicode = isUnicodeSupported(), isCI = () => process.env.CI === "true", is
       return (0,external_node_util_.styleText)("green", S_BAR);
   }
 };
-function formatInstructionFooter(e, o, r) {
-  const s = r ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", n = dist_wrapTextWithPrefix(e, o.join(" \u2022 "), s).split(`
+function formatInstructionFooter(o, e, n) {
+  const s = e ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", r = dist_wrapTextWithPrefix(n, o.join(" \u2022 "), s).split(`
 `);
-  return r && n.push((0,external_node_util_.styleText)("cyan", S_BAR_END)), n;
+  return e && r.push((0,external_node_util_.styleText)("cyan", S_BAR_END)), r;
 }
 
 const E$1 = (l, e, w, p, b, C = false) => {
@@ -1636,7 +1654,7 @@ const limitOptions = ({
   return c && x.push(M), x;
 };
 
-function E(t) {
+function dist_E(t) {
   return t.label ?? String(t.value ?? "");
 }
 function dist_P(t, c) {
@@ -1664,7 +1682,7 @@ const autocomplete = (t) => new AutocompletePrompt({
   validate: t.validate,
   render() {
     const n = t.withGuide ?? settings.withGuide, i = n ? [`${styleText("gray", S_BAR)}`, `${symbol(this.state)}  ${t.message}`] : [`${symbol(this.state)}  ${t.message}`], r = this.userInput, o = this.options, m = t.placeholder, p = r === "" && m !== void 0, $ = (l, s) => {
-      const a = E(l), u = l.hint && l.value === this.focusedValue ? styleText("dim", ` (${l.hint})`) : "";
+      const a = dist_E(l), u = l.hint && l.value === this.focusedValue ? styleText("dim", ` (${l.hint})`) : "";
       switch (s) {
         case "active":
           return `${styleText("green", S_RADIO_ACTIVE)} ${a}${u}`;
@@ -1676,7 +1694,7 @@ const autocomplete = (t) => new AutocompletePrompt({
     };
     switch (this.state) {
       case "submit": {
-        const l = j(this.selectedValues, o), s = l.length > 0 ? `  ${styleText("dim", l.map(E).join(", "))}` : "", a = n ? styleText("gray", S_BAR) : "";
+        const l = j(this.selectedValues, o), s = l.length > 0 ? `  ${styleText("dim", l.map(dist_E).join(", "))}` : "", a = n ? styleText("gray", S_BAR) : "";
         return `${i.join(`
 `)}
 ${a}${s}`;
@@ -1857,39 +1875,39 @@ const box = (n = "", e = "", t) => {
 };
 
 const dist_confirm = (e) => {
-  const a = e.active ?? "Yes", o = e.inactive ?? "No";
+  const a = e.active ?? "Yes", s = e.inactive ?? "No";
   return new r({
     active: a,
-    inactive: o,
+    inactive: s,
     signal: e.signal,
     input: e.input,
     output: e.output,
     initialValue: e.initialValue ?? true,
     render() {
-      const i = e.withGuide ?? dist_settings.withGuide, u = `${symbol(this.state)}  `, l = i ? `${(0,external_node_util_.styleText)("gray", S_BAR)}  ` : "", f = dist_wrapTextWithPrefix(
+      const i = e.withGuide ?? dist_settings.withGuide, l = `${symbol(this.state)}  `, u = i ? `${symbolBar(this.state)}  ` : "", f = dist_wrapTextWithPrefix(
         e.output,
         e.message,
-        l,
-        u
-      ), s = `${i ? `${(0,external_node_util_.styleText)("gray", S_BAR)}
+        u,
+        l
+      ), o = `${i ? `${(0,external_node_util_.styleText)("gray", S_BAR)}
 ` : ""}${f}
-`, c = this.value ? a : o;
+`, c = this.value ? a : s;
       switch (this.state) {
         case "submit": {
           const r = i ? `${(0,external_node_util_.styleText)("gray", S_BAR)}  ` : "";
-          return `${s}${r}${(0,external_node_util_.styleText)("dim", c)}`;
+          return `${o}${r}${(0,external_node_util_.styleText)("dim", c)}`;
         }
         case "cancel": {
           const r = i ? `${(0,external_node_util_.styleText)("gray", S_BAR)}  ` : "";
-          return `${s}${r}${(0,external_node_util_.styleText)(["strikethrough", "dim"], c)}${i ? `
+          return `${o}${r}${(0,external_node_util_.styleText)(["strikethrough", "dim"], c)}${i ? `
 ${(0,external_node_util_.styleText)("gray", S_BAR)}` : ""}`;
         }
         default: {
-          const r = i ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", g = i ? (0,external_node_util_.styleText)("cyan", S_BAR_END) : "";
-          return `${s}${r}${this.value ? `${(0,external_node_util_.styleText)("green", S_RADIO_ACTIVE)} ${a}` : `${(0,external_node_util_.styleText)("dim", S_RADIO_INACTIVE)} ${(0,external_node_util_.styleText)("dim", a)}`}${e.vertical ? i ? `
+          const r = i ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", d = i ? (0,external_node_util_.styleText)("cyan", S_BAR_END) : "";
+          return `${o}${r}${this.value ? `${(0,external_node_util_.styleText)("green", S_RADIO_ACTIVE)} ${a}` : `${(0,external_node_util_.styleText)("dim", S_RADIO_INACTIVE)} ${(0,external_node_util_.styleText)("dim", a)}`}${e.vertical ? i ? `
 ${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : `
-` : ` ${(0,external_node_util_.styleText)("dim", "/")} `}${this.value ? `${(0,external_node_util_.styleText)("dim", S_RADIO_INACTIVE)} ${(0,external_node_util_.styleText)("dim", o)}` : `${(0,external_node_util_.styleText)("green", S_RADIO_ACTIVE)} ${o}`}
-${g}
+` : ` ${(0,external_node_util_.styleText)("dim", "/")} `}${this.value ? `${(0,external_node_util_.styleText)("dim", S_RADIO_INACTIVE)} ${(0,external_node_util_.styleText)("dim", s)}` : `${(0,external_node_util_.styleText)("green", S_RADIO_ACTIVE)} ${s}`}
+${d}
 `;
         }
       }
@@ -1904,60 +1922,65 @@ const date = (e) => {
     validate(t) {
       if (t === void 0)
         return e.defaultValue !== void 0 ? void 0 : r ? runValidation(r, t) : settings.date.messages.required;
-      const o = (i) => i.toISOString().slice(0, 10);
-      if (e.minDate && o(t) < o(e.minDate))
+      const i = (s) => s.toISOString().slice(0, 10);
+      if (e.minDate && i(t) < i(e.minDate))
         return settings.date.messages.afterMin(e.minDate);
-      if (e.maxDate && o(t) > o(e.maxDate))
+      if (e.maxDate && i(t) > i(e.maxDate))
         return settings.date.messages.beforeMax(e.maxDate);
       if (r) return runValidation(r, t);
     },
     render() {
-      const t = (e?.withGuide ?? settings.withGuide) !== false, i = `${`${t ? `${styleText("gray", S_BAR)}
-` : ""}${symbol(this.state)}  `}${e.message}
-`, l = this.state !== "initial" ? this.state : "active", d = dist_b(this, l), c = this.value instanceof Date ? this.formattedValue : "";
+      const t = (e?.withGuide ?? settings.withGuide) !== false, i = wrapTextWithPrefix(
+        e.output,
+        e.message,
+        t ? `${symbolBar(this.state)}  ` : "",
+        `${symbol(this.state)}  `
+      ), s = `${t ? `${styleText("gray", S_BAR)}
+` : ""}${i}
+`, l = this.state !== "initial" ? this.state : "active", d = x(this, l), c = this.value instanceof Date ? this.formattedValue : "";
       switch (this.state) {
         case "error": {
-          const a = this.error ? `  ${styleText("yellow", this.error)}` : "", s = t ? `${styleText("yellow", S_BAR)}  ` : "", f = t ? styleText("yellow", S_BAR_END) : "";
-          return `${i.trim()}
-${s}${d}
+          const a = this.error ? `  ${styleText("yellow", this.error)}` : "", o = t ? `${styleText("yellow", S_BAR)}  ` : "", f = t ? styleText("yellow", S_BAR_END) : "";
+          return `${s.trim()}
+${o}${d}
 ${f}${a}
 `;
         }
         case "submit": {
-          const a = c ? `  ${styleText("dim", c)}` : "", s = t ? styleText("gray", S_BAR) : "";
-          return `${i}${s}${a}`;
+          const a = c ? `  ${styleText("dim", c)}` : "", o = t ? styleText("gray", S_BAR) : "";
+          return `${s}${o}${a}`;
         }
         case "cancel": {
-          const a = c ? `  ${styleText(["strikethrough", "dim"], c)}` : "", s = t ? styleText("gray", S_BAR) : "";
-          return `${i}${s}${a}${c.trim() ? `
-${s}` : ""}`;
+          const a = c ? `  ${styleText(["strikethrough", "dim"], c)}` : "", o = t ? styleText("gray", S_BAR) : "";
+          return `${s}${o}${a}${c.trim() ? `
+${o}` : ""}`;
         }
         default: {
-          const a = t ? `${styleText("cyan", S_BAR)}  ` : "", s = t ? styleText("cyan", S_BAR_END) : "", f = t ? `${styleText("cyan", S_BAR)}  ` : "", g = this.inlineError ? `
+          const a = t ? `${styleText("cyan", S_BAR)}  ` : "", o = t ? styleText("cyan", S_BAR_END) : "", f = t ? `${styleText("cyan", S_BAR)}  ` : "", g = this.inlineError ? `
 ${f}${styleText("yellow", this.inlineError)}` : "";
-          return `${i}${a}${d}${g}
-${s}
+          return `${s}${a}${d}${g}
+${o}
 `;
         }
       }
     }
   }).prompt();
 };
-function dist_b(e, r) {
-  const t = e.segmentValues, o = e.segmentCursor;
+function x(e, r) {
+  const t = e.segmentValues, i = e.segmentCursor;
   if (r === "submit" || r === "cancel")
     return e.formattedValue;
-  const i = styleText("gray", e.separator);
+  const s = styleText("gray", e.separator);
   return e.segments.map((l, d) => {
-    const c = d === o.segmentIndex && !["submit", "cancel"].includes(r), a = dist_p[l.type];
-    return x(t[l.type], { isActive: c, label: a });
-  }).join(i);
+    const c = d === i.segmentIndex && !["submit", "cancel"].includes(r), a = w[l.type];
+    return S(t[l.type], { isActive: c, label: a });
+  }).join(s);
 }
-function x(e, r) {
+function S(e, r) {
   const t = !e || e.replace(/_/g, "") === "";
   return r.isActive ? styleText("inverse", t ? r.label : e.replace(/_/g, " ")) : t ? styleText("dim", r.label) : e.replace(/_/g, styleText("dim", " "));
 }
-const dist_p = {
+const w = {
   year: "yyyy",
   month: "mm",
   day: "dd"
@@ -1983,24 +2006,24 @@ const MULTISELECT_INSTRUCTIONS = [
   `${(0,external_node_util_.styleText)("dim", "Space:")} select`,
   `${(0,external_node_util_.styleText)("dim", "Enter:")} confirm`
 ];
-const dist_m = (n, u) => n.split(`
-`).map((d) => u(d)).join(`
+const d = (i, a) => i.split(`
+`).map((m) => a(m)).join(`
 `);
-const multiselect = (n) => {
-  const u = (t, a) => {
-    const r = t.label ?? String(t.value);
-    return a === "disabled" ? `${styleText("gray", S_CHECKBOX_INACTIVE)} ${dist_m(r, (o) => styleText(["strikethrough", "gray"], o))}${t.hint ? ` ${styleText("dim", `(${t.hint ?? "disabled"})`)}` : ""}` : a === "active" ? `${styleText("cyan", S_CHECKBOX_ACTIVE)} ${r}${t.hint ? ` ${styleText("dim", `(${t.hint})`)}` : ""}` : a === "selected" ? `${styleText("green", S_CHECKBOX_SELECTED)} ${dist_m(r, (o) => styleText("dim", o))}${t.hint ? ` ${styleText("dim", `(${t.hint})`)}` : ""}` : a === "cancelled" ? `${dist_m(r, (o) => styleText(["strikethrough", "dim"], o))}` : a === "active-selected" ? `${styleText("green", S_CHECKBOX_SELECTED)} ${r}${t.hint ? ` ${styleText("dim", `(${t.hint})`)}` : ""}` : a === "submitted" ? `${dist_m(r, (o) => styleText("dim", o))}` : `${styleText("dim", S_CHECKBOX_INACTIVE)} ${dist_m(r, (o) => styleText("dim", o))}`;
-  }, d = n.required ?? true, x = n.showInstructions ?? true;
+const multiselect = (i) => {
+  const a = (t, u) => {
+    const s = t.label ?? String(t.value);
+    return u === "disabled" || u === "disabled-selected" ? `${styleText("gray", u === "disabled" ? S_CHECKBOX_INACTIVE : S_CHECKBOX_SELECTED)} ${d(s, ($) => styleText(["strikethrough", "gray"], $))}${t.hint ? ` ${styleText("dim", `(${t.hint ?? "disabled"})`)}` : ""}` : u === "active" ? `${styleText("cyan", S_CHECKBOX_ACTIVE)} ${s}${t.hint ? ` ${styleText("dim", `(${t.hint})`)}` : ""}` : u === "selected" ? `${styleText("green", S_CHECKBOX_SELECTED)} ${d(s, (o) => styleText("dim", o))}${t.hint ? ` ${styleText("dim", `(${t.hint})`)}` : ""}` : u === "cancelled" ? `${d(s, (o) => styleText(["strikethrough", "dim"], o))}` : u === "active-selected" ? `${styleText("green", S_CHECKBOX_SELECTED)} ${s}${t.hint ? ` ${styleText("dim", `(${t.hint})`)}` : ""}` : u === "submitted" ? `${d(s, (o) => styleText("dim", o))}` : `${styleText("dim", S_CHECKBOX_INACTIVE)} ${d(s, (o) => styleText("dim", o))}`;
+  }, m = i.required ?? true, v = i.showInstructions ?? true;
   return new MultiSelectPrompt({
-    options: n.options,
-    signal: n.signal,
-    input: n.input,
-    output: n.output,
-    initialValues: n.initialValues,
-    required: d,
-    cursorAt: n.cursorAt,
+    options: i.options,
+    signal: i.signal,
+    input: i.input,
+    output: i.output,
+    initialValues: i.initialValues,
+    required: m,
+    cursorAt: i.cursorAt,
     validate(t) {
-      if (d && (t === void 0 || t.length === 0))
+      if (m && (t === void 0 || t.length === 0))
         return `Please select at least one option.
 ${styleText(
           "reset",
@@ -2014,76 +2037,74 @@ ${styleText(
         )}`;
     },
     render() {
-      const t = n.withGuide ?? settings.withGuide, a = wrapTextWithPrefix(
-        n.output,
-        n.message,
+      const t = i.withGuide ?? settings.withGuide, u = wrapTextWithPrefix(
+        i.output,
+        i.message,
         t ? `${symbolBar(this.state)}  ` : "",
         `${symbol(this.state)}  `
-      ), r = `${t ? `${styleText("gray", S_BAR)}
-` : ""}${a}
-`, o = this.value ?? [], g = (i, l) => {
-        if (i.disabled)
-          return u(i, "disabled");
-        const s = o.includes(i.value);
-        return l && s ? u(i, "active-selected") : s ? u(i, "selected") : u(i, l ? "active" : "inactive");
+      ), s = `${t ? `${styleText("gray", S_BAR)}
+` : ""}${u}
+`, o = this.value ?? [], $ = (n, l) => {
+        const r = o.includes(n.value);
+        return n.disabled ? a(n, r ? "disabled-selected" : "disabled") : l && r ? a(n, "active-selected") : r ? a(n, "selected") : a(n, l ? "active" : "inactive");
       };
       switch (this.state) {
         case "submit": {
-          const i = this.options.filter(({ value: s }) => o.includes(s)).map((s) => u(s, "submitted")).join(styleText("dim", ", ")) || styleText("dim", "none"), l = wrapTextWithPrefix(
-            n.output,
-            i,
+          const n = this.options.filter(({ value: r }) => o.includes(r)).map((r) => a(r, "submitted")).join(styleText("dim", ", ")) || styleText("dim", "none"), l = wrapTextWithPrefix(
+            i.output,
+            n,
             t ? `${styleText("gray", S_BAR)}  ` : ""
           );
-          return `${r}${l}`;
+          return `${s}${l}`;
         }
         case "cancel": {
-          const i = this.options.filter(({ value: s }) => o.includes(s)).map((s) => u(s, "cancelled")).join(styleText("dim", ", "));
-          if (i.trim() === "")
-            return `${r}${styleText("gray", S_BAR)}`;
+          const n = this.options.filter(({ value: r }) => o.includes(r)).map((r) => a(r, "cancelled")).join(styleText("dim", ", "));
+          if (n.trim() === "")
+            return `${s}${styleText("gray", S_BAR)}`;
           const l = wrapTextWithPrefix(
-            n.output,
-            i,
+            i.output,
+            n,
             t ? `${styleText("gray", S_BAR)}  ` : ""
           );
-          return `${r}${l}${t ? `
+          return `${s}${l}${t ? `
 ${styleText("gray", S_BAR)}` : ""}`;
         }
         case "error": {
-          const i = t ? `${styleText("yellow", S_BAR)}  ` : "", l = this.error.split(`
+          const n = t ? `${styleText("yellow", S_BAR)}  ` : "", l$1 = this.error.split(`
 `).map(
-            ($, v) => v === 0 ? `${t ? `${styleText("yellow", S_BAR_END)}  ` : ""}${styleText("yellow", $)}` : `   ${$}`
+            (h, S) => S === 0 ? `${t ? `${styleText("yellow", S_BAR_END)}  ` : ""}${styleText("yellow", h)}` : `   ${h}`
           ).join(`
-`), s = r.split(`
-`).length, h = l.split(`
+`), r = s.split(`
+`).length, p = l$1.split(`
 `).length + 1;
-          return `${r}${i}${limitOptions({
-            output: n.output,
+          return `${s}${n}${limitOptions({
+            output: i.output,
             options: this.options,
             cursor: this.cursor,
-            maxItems: n.maxItems,
-            columnPadding: i.length,
-            rowPadding: s + h,
-            style: g
+            maxItems: i.maxItems,
+            columnPadding: l(n),
+            rowPadding: r + p,
+            style: $
           }).join(`
-${i}`)}
-${l}
+${n}`)}
+${l$1}
 `;
         }
         default: {
-          const i = t ? `${styleText("cyan", S_BAR)}  ` : "", l = r.split(`
-`).length, s = x ? formatInstructionFooter(n.output, MULTISELECT_INSTRUCTIONS, t) : t ? [styleText("cyan", S_BAR_END)] : [], h = s.join(`
-`), $ = s.length + 1;
-          return `${r}${i}${limitOptions({
-            output: n.output,
+          const n = t ? `${styleText("cyan", S_BAR)}  ` : "", l$1 = s.split(`
+`).length, r = v ? formatInstructionFooter(MULTISELECT_INSTRUCTIONS, t, i.output) : t ? [styleText("cyan", S_BAR_END)] : [], p = r.join(`
+`), h = r.length + 1;
+          return `${s}${n}${limitOptions({
+            output: i.output,
             options: this.options,
             cursor: this.cursor,
-            maxItems: n.maxItems,
-            columnPadding: i.length,
-            rowPadding: l + $,
-            style: g
+            maxItems: i.maxItems,
+            columnPadding: l(n),
+            rowPadding: l$1 + h,
+            style: $
           }).join(`
-${i}`)}
-${h}
+${n}`)}
+${p}
 `;
         }
       }
@@ -2091,83 +2112,83 @@ ${h}
   }).prompt();
 };
 
-const groupMultiselect = (r) => {
-  const { selectableGroups: f = true, groupSpacing: x = 0 } = r, d = (n, l, p = []) => {
-    const a = n.label ?? String(n.value), t = typeof n.group == "string", u = t && (p[p.indexOf(n) + 1] ?? { group: true }), s = t && u && u.group === true;
-    let o = "", c = "";
-    t && (f ? (o = s ? `${S_BAR_END} ` : `${S_BAR} `, c = s ? "  " : `${S_BAR} `) : o = "  ");
-    let i = "";
-    if (x > 0 && !t && (i = `
-`.repeat(x)), l === "active")
+const groupMultiselect = (o) => {
+  const { selectableGroups: h = true, groupSpacing: y = 0 } = o, g = (n, c, a = []) => {
+    const l = n.label ?? String(n.value), $ = typeof n.group == "string", i = $ && (a[a.indexOf(n) + 1] ?? { group: true }), s = $ && i && i.group === true;
+    let t = "", u = "";
+    $ && (h ? (t = s ? `${S_BAR_END} ` : `${S_BAR} `, u = s ? "  " : `${S_BAR} `) : t = "  ");
+    let r = "";
+    if (y > 0 && !$ && (r = `
+`.repeat(y)), c === "active")
       return wrapTextWithPrefix(
-        r.output,
-        `${a}${n.hint ? ` ${styleText("dim", `(${n.hint})`)}` : ""}`,
-        `${i}${styleText("dim", o)} `,
-        `${i}${styleText("dim", o)}${styleText("cyan", S_CHECKBOX_ACTIVE)} `,
-        `${i}${styleText("dim", c)} `
+        o.output,
+        `${l}${n.hint ? ` ${styleText("dim", `(${n.hint})`)}` : ""}`,
+        `${r}${styleText("dim", t)} `,
+        `${r}${styleText("dim", t)}${styleText("cyan", S_CHECKBOX_ACTIVE)} `,
+        `${r}${styleText("dim", u)} `
       );
-    if (l === "group-active")
+    if (c === "group-active")
       return wrapTextWithPrefix(
-        r.output,
-        a,
-        `${i}${o} `,
-        `${i}${o}${styleText("cyan", S_CHECKBOX_ACTIVE)} `,
-        `${i}${c} `,
+        o.output,
+        l,
+        `${r}${t} `,
+        `${r}${t}${styleText("cyan", S_CHECKBOX_ACTIVE)} `,
+        `${r}${u} `,
         (m) => styleText("dim", m)
       );
-    if (l === "group-active-selected")
+    if (c === "group-active-selected")
       return wrapTextWithPrefix(
-        r.output,
-        a,
-        `${i}${o} `,
-        `${i}${o}${styleText("green", S_CHECKBOX_SELECTED)} `,
-        `${i}${c} `,
+        o.output,
+        l,
+        `${r}${t} `,
+        `${r}${t}${styleText("green", S_CHECKBOX_SELECTED)} `,
+        `${r}${u} `,
         (m) => styleText("dim", m)
       );
-    if (l === "selected") {
-      const m = t || f ? styleText("green", S_CHECKBOX_SELECTED) : "";
+    if (c === "selected") {
+      const m = $ || h ? styleText("green", S_CHECKBOX_SELECTED) : "";
       return wrapTextWithPrefix(
-        r.output,
-        `${a}${n.hint ? ` (${n.hint})` : ""}`,
-        `${i}${styleText("dim", o)} `,
-        `${i}${styleText("dim", o)}${m} `,
-        `${i}${styleText("dim", c)} `,
-        (I) => styleText("dim", I)
+        o.output,
+        `${l}${n.hint ? ` (${n.hint})` : ""}`,
+        `${r}${styleText("dim", t)} `,
+        `${r}${styleText("dim", t)}${m} `,
+        `${r}${styleText("dim", u)} `,
+        (V) => styleText("dim", V)
       );
     }
-    if (l === "cancelled")
-      return `${styleText(["strikethrough", "dim"], a)}`;
-    if (l === "active-selected")
+    if (c === "cancelled")
+      return `${styleText(["strikethrough", "dim"], l)}`;
+    if (c === "active-selected")
       return wrapTextWithPrefix(
-        r.output,
-        `${a}${n.hint ? ` ${styleText("dim", `(${n.hint})`)}` : ""}`,
-        `${i}${styleText("dim", o)} `,
-        `${i}${styleText("dim", o)}${styleText("green", S_CHECKBOX_SELECTED)} `,
-        `${i}${styleText("dim", c)} `
+        o.output,
+        `${l}${n.hint ? ` ${styleText("dim", `(${n.hint})`)}` : ""}`,
+        `${r}${styleText("dim", t)} `,
+        `${r}${styleText("dim", t)}${styleText("green", S_CHECKBOX_SELECTED)} `,
+        `${r}${styleText("dim", u)} `
       );
-    if (l === "submitted")
-      return `${styleText("dim", a)}`;
-    const h = t || f ? styleText("dim", S_CHECKBOX_INACTIVE) : "";
+    if (c === "submitted")
+      return `${styleText("dim", l)}`;
+    const f = $ || h ? styleText("dim", S_CHECKBOX_INACTIVE) : "";
     return wrapTextWithPrefix(
-      r.output,
-      a,
-      `${i}${styleText("dim", o)} `,
-      `${i}${styleText("dim", o)}${h} `,
-      `${i}${styleText("dim", c)} `,
+      o.output,
+      l,
+      `${r}${styleText("dim", t)} `,
+      `${r}${styleText("dim", t)}${f} `,
+      `${r}${styleText("dim", u)} `,
       (m) => styleText("dim", m)
     );
-  }, y = r.required ?? true, S = r.showInstructions ?? true;
+  }, x = o.required ?? true, I = o.showInstructions ?? true;
   return new GroupMultiSelectPrompt({
-    options: r.options,
-    signal: r.signal,
-    input: r.input,
-    output: r.output,
-    initialValues: r.initialValues,
-    required: y,
-    cursorAt: r.cursorAt,
-    selectableGroups: f,
+    options: o.options,
+    signal: o.signal,
+    input: o.input,
+    output: o.output,
+    initialValues: o.initialValues,
+    required: x,
+    cursorAt: o.cursorAt,
+    selectableGroups: h,
     validate(n) {
-      if (y && (n === void 0 || n.length === 0))
+      if (x && (n === void 0 || n.length === 0))
         return `Please select at least one option.
 ${styleText(
           "reset",
@@ -2181,58 +2202,63 @@ ${styleText(
         )}`;
     },
     render() {
-      const n = r.withGuide ?? settings.withGuide, l = `${n ? `${styleText("gray", S_BAR)}
-` : ""}${symbol(this.state)}  ${r.message}
-`, p = this.value ?? [], a = (t, u) => {
-        const s = this.options, o = p.includes(t.value) || t.group === true && this.isGroupSelected(`${t.value}`);
-        return !u && typeof t.group == "string" && this.options[this.cursor]?.value === t.group ? d(t, o ? "group-active-selected" : "group-active", s) : u && o ? d(t, "active-selected", s) : o ? d(t, "selected", s) : d(t, u ? "active" : "inactive", s);
+      const n = o.withGuide ?? settings.withGuide, c = wrapTextWithPrefix(
+        o.output,
+        o.message,
+        n ? `${symbolBar(this.state)}  ` : "",
+        `${symbol(this.state)}  `
+      ), a = `${n ? `${styleText("gray", S_BAR)}
+` : ""}${c}
+`, l$1 = this.value ?? [], $ = (i, s) => {
+        const t = this.options, u = l$1.includes(i.value) || i.group === true && this.isGroupSelected(`${i.value}`);
+        return !s && typeof i.group == "string" && this.options[this.cursor]?.value === i.group ? g(i, u ? "group-active-selected" : "group-active", t) : s && u ? g(i, "active-selected", t) : u ? g(i, "selected", t) : g(i, s ? "active" : "inactive", t);
       };
       switch (this.state) {
         case "submit": {
-          const t = this.options.filter(({ value: s }) => p.includes(s)).map((s) => d(s, "submitted")), u = t.length === 0 ? "" : `  ${t.join(styleText("dim", ", "))}`;
-          return `${l}${n ? styleText("gray", S_BAR) : ""}${u}`;
+          const i = this.options.filter(({ value: t }) => l$1.includes(t)).map((t) => g(t, "submitted")), s = i.length === 0 ? "" : `  ${i.join(styleText("dim", ", "))}`;
+          return `${a}${n ? styleText("gray", S_BAR) : ""}${s}`;
         }
         case "cancel": {
-          const t = this.options.filter(({ value: u }) => p.includes(u)).map((u) => d(u, "cancelled")).join(styleText("dim", ", "));
-          return `${l}${n ? `${styleText("gray", S_BAR)}  ` : ""}${t.trim() ? `${t}${n ? `
+          const i = this.options.filter(({ value: s }) => l$1.includes(s)).map((s) => g(s, "cancelled")).join(styleText("dim", ", "));
+          return `${a}${n ? `${styleText("gray", S_BAR)}  ` : ""}${i.trim() ? `${i}${n ? `
 ${styleText("gray", S_BAR)}` : ""}` : ""}`;
         }
         case "error": {
-          const t = n ? `${styleText("yellow", S_BAR)}  ` : "", u = this.error.split(`
+          const i = n ? `${styleText("yellow", S_BAR)}  ` : "", s = this.error.split(`
 `).map(
-            (i, h) => h === 0 ? `${n ? `${styleText("yellow", S_BAR_END)}  ` : ""}${styleText("yellow", i)}` : `   ${i}`
+            (f, m) => m === 0 ? `${n ? `${styleText("yellow", S_BAR_END)}  ` : ""}${styleText("yellow", f)}` : `   ${f}`
           ).join(`
-`), s = l.split(`
-`).length, o = u.split(`
-`).length + 1, c = limitOptions({
-            output: r.output,
+`), t = a.split(`
+`).length, u = s.split(`
+`).length + 1, r = limitOptions({
+            output: o.output,
             options: this.options,
             cursor: this.cursor,
-            maxItems: r.maxItems,
-            columnPadding: t.length,
-            rowPadding: s + o,
-            style: a
+            maxItems: o.maxItems,
+            columnPadding: l(i),
+            rowPadding: t + u,
+            style: $
           }).join(`
-${t}`);
-          return `${l}${t}${c}
-${u}
+${i}`);
+          return `${a}${i}${r}
+${s}
 `;
         }
         default: {
-          const t = n ? `${styleText("cyan", S_BAR)}  ` : "", u = l.split(`
-`).length, s = S ? formatInstructionFooter(r.output, MULTISELECT_INSTRUCTIONS, n) : n ? [styleText("cyan", S_BAR_END)] : [], o = s.join(`
-`), c = s.length + 1, i = limitOptions({
-            output: r.output,
+          const i = n ? `${styleText("cyan", S_BAR)}  ` : "", s = a.split(`
+`).length, t = I ? formatInstructionFooter(MULTISELECT_INSTRUCTIONS, n, o.output) : n ? [styleText("cyan", S_BAR_END)] : [], u = t.join(`
+`), r = t.length + 1, f = limitOptions({
+            output: o.output,
             options: this.options,
             cursor: this.cursor,
-            maxItems: r.maxItems,
-            columnPadding: t.length,
-            rowPadding: u + c,
-            style: a
+            maxItems: o.maxItems,
+            columnPadding: l(i),
+            rowPadding: s + r,
+            style: $
           }).join(`
-${t}`);
-          return `${l}${t}${i}
-${o}
+${i}`);
+          return `${a}${i}${f}
+${u}
 `;
         }
       }
@@ -2284,19 +2310,19 @@ const log = {
   }
 };
 
-const cancel = (o = "", t) => {
-  const i = t?.output ?? process.stdout, e = t?.withGuide ?? settings.withGuide ? `${styleText("gray", S_BAR_END)}  ` : "";
-  i.write(`${e}${styleText("red", o)}
+const cancel = (o, t) => {
+  const e = t?.output ?? process.stdout, i = t?.withGuide ?? settings.withGuide ? `${styleText("gray", S_BAR_END)}  ` : "";
+  e.write(`${i}${styleText("red", o ?? settings.messages.cancel)}
 
 `);
 }, intro = (o = "", t) => {
-  const i = t?.output ?? process.stdout, e = t?.withGuide ?? settings.withGuide ? `${styleText("gray", S_BAR_START)}  ` : "";
-  i.write(`${e}${o}
+  const e = t?.output ?? process.stdout, i = t?.withGuide ?? settings.withGuide ? `${styleText("gray", S_BAR_START)}  ` : "";
+  e.write(`${i}${o}
 `);
 }, outro = (o = "", t) => {
-  const i = t?.output ?? process.stdout, e = t?.withGuide ?? settings.withGuide ? `${styleText("gray", S_BAR)}
+  const e = t?.output ?? process.stdout, i = t?.withGuide ?? settings.withGuide ? `${styleText("gray", S_BAR)}
 ${styleText("gray", S_BAR_END)}  ` : "";
-  i.write(`${e}${o}
+  e.write(`${i}${o}
 
 `);
 };
@@ -2311,45 +2337,50 @@ const multiline = (e) => new MultiLinePrompt({
   signal: e.signal,
   input: e.input,
   render() {
-    const i = e?.withGuide ?? settings.withGuide, o = `${`${i ? `${styleText("gray", S_BAR)}
-` : ""}${symbol(this.state)}  `}${e.message}
-`, h = e.placeholder && e.placeholder.length > 0 ? (
+    const i = e?.withGuide ?? settings.withGuide, h = wrapTextWithPrefix(
+      e.output,
+      e.message,
+      i ? `${symbolBar(this.state)}  ` : "",
+      `${symbol(this.state)}  `
+    ), a = `${i ? `${styleText("gray", S_BAR)}
+` : ""}${h}
+`, f = e.placeholder && e.placeholder.length > 0 ? (
       // biome-ignore lint/style/noNonNullAssertion: guarded by placeholder.length > 0
       styleText("inverse", e.placeholder[0]) + styleText("dim", e.placeholder.slice(1))
-    ) : styleText(["inverse", "hidden"], "_"), a = this.userInput ? this.userInputWithCursor : h, l = this.value ?? "", d = e.showSubmit ? `
+    ) : styleText(["inverse", "hidden"], "_"), c = this.userInput ? this.userInputWithCursor : f, s = this.value ?? "", d = e.showSubmit ? `
   ${styleText(this.focused === "submit" ? "cyan" : "dim", "[ submit ]")}` : "";
     switch (this.state) {
       case "error": {
-        const n = `${styleText("yellow", S_BAR)}  `, r = i ? wrapTextWithPrefix(e.output, a, n, void 0) : a, u = styleText("yellow", S_BAR_END);
-        return `${o}${r}
+        const n = `${styleText("yellow", S_BAR)}  `, r = i ? wrapTextWithPrefix(e.output, c, n, void 0) : c, u = styleText("yellow", S_BAR_END);
+        return `${a}${r}
 ${u}  ${styleText("yellow", this.error)}${d}
 `;
       }
       case "submit": {
         const n = `${styleText("gray", S_BAR)}  `, r = i ? wrapTextWithPrefix(
           e.output,
-          l,
+          s,
           n,
           void 0,
           void 0,
           (u) => styleText("dim", u)
-        ) : l ? styleText("dim", l) : "";
-        return `${o}${r}`;
+        ) : s ? styleText("dim", s) : "";
+        return `${a}${r}`;
       }
       case "cancel": {
         const n = `${styleText("gray", S_BAR)}  `, r = i ? wrapTextWithPrefix(
           e.output,
-          l,
+          s,
           n,
           void 0,
           void 0,
           (u) => styleText(["strikethrough", "dim"], u)
-        ) : l ? styleText(["strikethrough", "dim"], l) : "";
-        return `${o}${r}`;
+        ) : s ? styleText(["strikethrough", "dim"], s) : "";
+        return `${a}${r}`;
       }
       default: {
-        const n = i ? `${styleText("cyan", S_BAR)}  ` : "", r = i ? styleText("cyan", S_BAR_END) : "", u = i ? wrapTextWithPrefix(e.output, a, n) : a;
-        return `${o}${u}
+        const n = i ? `${styleText("cyan", S_BAR)}  ` : "", r = i ? styleText("cyan", S_BAR_END) : "", u = i ? wrapTextWithPrefix(e.output, c, n) : c;
+        return `${a}${u}
 ${r}${d}
 `;
       }
@@ -2396,29 +2427,34 @@ const dist_password = (e) => new PasswordPrompt({
   input: e.input,
   output: e.output,
   render() {
-    const r = e.withGuide ?? settings.withGuide, o = `${r ? `${styleText("gray", S_BAR)}
-` : ""}${symbol(this.state)}  ${e.message}
-`, m = this.userInputWithCursor, i = this.masked;
+    const r = e.withGuide ?? settings.withGuide, m = wrapTextWithPrefix(
+      e.output,
+      e.message,
+      r ? `${symbolBar(this.state)}  ` : "",
+      `${symbol(this.state)}  `
+    ), o = `${r ? `${styleText("gray", S_BAR)}
+` : ""}${m}
+`, d = this.userInputWithCursor, a = this.masked;
     switch (this.state) {
       case "error": {
-        const s = r ? `${styleText("yellow", S_BAR)}  ` : "", n = r ? `${styleText("yellow", S_BAR_END)}  ` : "", d = i ?? "";
+        const s = r ? `${styleText("yellow", S_BAR)}  ` : "", n = r ? `${styleText("yellow", S_BAR_END)}  ` : "", l = a ?? "";
         return e.clearOnError && this.clear(), `${o.trim()}
-${s}${d}
+${s}${l}
 ${n}${styleText("yellow", this.error)}
 `;
       }
       case "submit": {
-        const s = r ? `${styleText("gray", S_BAR)}  ` : "", n = i ? styleText("dim", i) : "";
+        const s = r ? `${styleText("gray", S_BAR)}  ` : "", n = a ? styleText("dim", a) : "";
         return `${o}${s}${n}`;
       }
       case "cancel": {
-        const s = r ? `${styleText("gray", S_BAR)}  ` : "", n = i ? styleText(["strikethrough", "dim"], i) : "";
-        return `${o}${s}${n}${i && r ? `
+        const s = r ? `${styleText("gray", S_BAR)}  ` : "", n = a ? styleText(["strikethrough", "dim"], a) : "";
+        return `${o}${s}${n}${a && r ? `
 ${styleText("gray", S_BAR)}` : ""}`;
       }
       default: {
         const s = r ? `${styleText("cyan", S_BAR)}  ` : "", n = r ? styleText("cyan", S_BAR_END) : "";
-        return `${o}${s}${m}
+        return `${o}${s}${d}
 ${n}
 `;
       }
@@ -2474,90 +2510,90 @@ const spinner = ({
   indicator: c = "dots",
   onCancel: b,
   output: n = process.stdout,
-  cancelMessage: _,
+  cancelMessage: u,
   errorMessage: C,
   frames: M = unicode ? ["\u25D2", "\u25D0", "\u25D3", "\u25D1"] : ["\u2022", "o", "O", "0"],
-  delay: O = unicode ? 80 : 120,
+  delay: H = unicode ? 80 : 120,
   signal: g,
-  ...E
+  ...$
 } = {}) => {
-  const u = isCI(), h = isAccessible(E.accessible);
-  let x, I, p = false, l = false, r = "", v, w = performance.now();
-  const y = getColumns(n), F = E?.styleFrame ?? Z, S = (e) => {
-    const s = e > 1 ? C ?? settings.messages.error : _ ?? settings.messages.cancel;
-    l = e === 1, p && (m(s, e), l && typeof b == "function" && b());
-  }, $ = () => S(2), a = () => S(1), H = () => {
-    process.on("uncaughtExceptionMonitor", $), process.on("unhandledRejection", $), process.on("SIGINT", a), process.on("SIGTERM", a), process.on("exit", S), g && g.addEventListener("abort", a);
-  }, B = () => {
-    process.removeListener("uncaughtExceptionMonitor", $), process.removeListener("unhandledRejection", $), process.removeListener("SIGINT", a), process.removeListener("SIGTERM", a), process.removeListener("exit", S), g && g.removeEventListener("abort", a);
+  const E = isCI(), h = isAccessible($.accessible);
+  let x, I, p = false, l = false, s = "", T, y = "", v = performance.now();
+  const B = $?.styleFrame ?? Z, w = (e) => {
+    const r = e > 1 ? C ?? settings.messages.error : u ?? settings.messages.cancel;
+    l = e === 1, p && (m(r, e), l && typeof b == "function" && b());
+  }, S = () => w(2), a = () => w(1), N = () => {
+    process.on("uncaughtExceptionMonitor", S), process.on("unhandledRejection", S), process.on("SIGINT", a), process.on("SIGTERM", a), process.on("exit", w), g && g.addEventListener("abort", a);
+  }, P = () => {
+    process.removeListener("uncaughtExceptionMonitor", S), process.removeListener("unhandledRejection", S), process.removeListener("SIGINT", a), process.removeListener("SIGTERM", a), process.removeListener("exit", w), g && g.removeEventListener("abort", a);
   }, R = () => {
-    if (v === void 0) return;
-    u && n.write(`
+    if (T === void 0) return;
+    E && n.write(`
 `);
-    const s = wrapAnsi(v, y, {
+    const r = wrapAnsi(y, getColumns(n), {
       hard: true,
       trim: false
     }).split(`
 `);
-    s.length > 1 && n.write(cursor.up(s.length - 1)), n.write(cursor.to(0)), n.write(erase.down());
-  }, L = (e) => e.replace(/\.+$/, ""), T = (e) => {
-    const s = (performance.now() - e) / 1e3, i = Math.floor(s / 60), t = Math.floor(s % 60);
+    r.length > 1 && n.write(cursor.up(r.length - 1)), n.write(cursor.to(0)), n.write(erase.down());
+  }, L = (e) => e.replace(/\.+$/, ""), _ = (e) => {
+    const r = (performance.now() - e) / 1e3, i = Math.floor(r / 60), t = Math.floor(r % 60);
     return i > 0 ? `[${i}m ${t}s]` : `[${t}s]`;
-  }, N = E.withGuide ?? settings.withGuide, P = (e = "") => {
-    if (p = true, l = false, r = L(e), w = performance.now(), H(), h) {
-      r !== "" && n.write(`${r}
+  }, D = $.withGuide ?? settings.withGuide, j = (e = "") => {
+    if (p = true, l = false, s = L(e), v = performance.now(), N(), h) {
+      s !== "" && n.write(`${s}
 `), I = setInterval(() => {
-        n.write(r === "" ? `still working
-` : `still working: ${r}
+        n.write(s === "" ? `still working
+` : `still working: ${s}
 `);
       }, Y);
       return;
     }
-    x = block({ output: n }), N && n.write(`${styleText("gray", S_BAR)}
+    x = block({ output: n }), D && n.write(`${styleText("gray", S_BAR)}
 `);
-    let s = 0, i = 0;
+    let r = 0, i = 0;
     I = setInterval(() => {
-      if (u && r === v)
+      if (E && s === T)
         return;
-      R(), v = r;
-      const t = F(M[s]);
+      R(), T = s;
+      const t = B(M[r]);
       let o;
-      if (u)
-        o = `${t}  ${r}...`;
+      if (E)
+        o = `${t}  ${s}...`;
       else if (c === "timer")
-        o = `${t}  ${r} ${T(w)}`;
+        o = `${t}  ${s} ${_(v)}`;
       else {
-        const j = ".".repeat(Math.floor(i)).slice(0, 3);
-        o = `${t}  ${r}${j}`;
+        const J = ".".repeat(Math.floor(i)).slice(0, 3);
+        o = `${t}  ${s}${J}`;
       }
-      const D = wrapAnsi(o, y, {
+      const A = wrapAnsi(o, getColumns(n), {
         hard: true,
         trim: false
       });
-      n.write(D), s = s + 1 < M.length ? s + 1 : 0, i = i < 4 ? i + 0.125 : 0;
-    }, O);
-  }, m = (e = "", s = 0, i = false) => {
+      y = A, n.write(A), r = r + 1 < M.length ? r + 1 : 0, i = i < 4 ? i + 0.125 : 0;
+    }, H);
+  }, m = (e = "", r = 0, i = false) => {
     if (p) {
-      if (p = false, l = s === 1, clearInterval(I), h || R(), r = e ?? r, !i)
+      if (p = false, l = r === 1, clearInterval(I), h || R(), s = e ?? s, !i)
         if (h) {
-          const t = s === 1 ? _ ?? settings.messages.cancel : s === 2 ? C ?? settings.messages.error : "Done", o = r || t;
-          c === "timer" ? n.write(`${o} ${T(w)}
+          const t = r === 1 ? u ?? settings.messages.cancel : r === 2 ? C ?? settings.messages.error : "Done", o = s || t;
+          c === "timer" ? n.write(`${o} ${_(v)}
 `) : n.write(`${o}
 `);
         } else {
-          const t = s === 0 ? styleText("green", S_STEP_SUBMIT) : s === 1 ? styleText("red", S_STEP_CANCEL) : styleText("red", S_STEP_ERROR);
-          c === "timer" ? n.write(`${t}  ${r} ${T(w)}
-`) : n.write(`${t}  ${r}
+          const t = r === 0 ? styleText("green", S_STEP_SUBMIT) : r === 1 ? styleText("red", S_STEP_CANCEL) : styleText("red", S_STEP_ERROR);
+          c === "timer" ? n.write(`${t}  ${s} ${_(v)}
+`) : n.write(`${t}  ${s}
 `);
         }
-      B(), x?.();
+      P(), x?.();
     }
   };
   return {
-    start: P,
+    start: j,
     stop: (e = "") => m(e, 0),
     message: (e = "") => {
-      r = L(e ?? r);
+      s = L(e ?? s);
     },
     cancel: (e = "") => m(e, 1),
     error: (e = "") => m(e, 2),
@@ -2642,7 +2678,7 @@ const dist_select = (t) => {
         return `${(0,external_node_util_.styleText)("dim", S_RADIO_INACTIVE)} ${dist_c(s, (i) => (0,external_node_util_.styleText)("dim", i))}`;
     }
   }, d = t.showInstructions ?? true;
-  return new n$1({
+  return new n({
     options: t.options,
     signal: t.signal,
     input: t.input,
@@ -2654,7 +2690,7 @@ const dist_select = (t) => {
         t.message,
         s,
         m
-      ), u = `${n ? `${(0,external_node_util_.styleText)("gray", S_BAR)}
+      ), l$1 = `${n ? `${(0,external_node_util_.styleText)("gray", S_BAR)}
 ` : ""}${i}
 `;
       switch (this.state) {
@@ -2664,7 +2700,7 @@ const dist_select = (t) => {
             o(this.options[this.cursor], "selected"),
             r
           );
-          return `${u}${a}`;
+          return `${l$1}${a}`;
         }
         case "cancel": {
           const r = n ? `${(0,external_node_util_.styleText)("gray", S_BAR)}  ` : "", a = dist_wrapTextWithPrefix(
@@ -2672,19 +2708,19 @@ const dist_select = (t) => {
             o(this.options[this.cursor], "cancelled"),
             r
           );
-          return `${u}${a}${n ? `
+          return `${l$1}${a}${n ? `
 ${(0,external_node_util_.styleText)("gray", S_BAR)}` : ""}`;
         }
         default: {
-          const r = n ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", a = u.split(`
-`).length, p = d ? formatInstructionFooter(t.output, SELECT_INSTRUCTIONS, n) : n ? [(0,external_node_util_.styleText)("cyan", S_BAR_END)] : [], f = p.join(`
-`), b = p.length + 1;
-          return `${u}${r}${limitOptions({
+          const r = n ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", a = l$1.split(`
+`).length, $ = d ? formatInstructionFooter(SELECT_INSTRUCTIONS, n, t.output) : n ? [(0,external_node_util_.styleText)("cyan", S_BAR_END)] : [], f = $.join(`
+`), b = $.length + 1;
+          return `${l$1}${r}${limitOptions({
             output: t.output,
             cursor: this.cursor,
             options: this.options,
             maxItems: t.maxItems,
-            columnPadding: r.length,
+            columnPadding: fast_string_width_dist(r),
             rowPadding: a + b,
             style: (g, x) => o(g, g.disabled ? "disabled" : x ? "active" : "inactive")
           }).join(`
@@ -2698,7 +2734,7 @@ ${f}
 };
 
 const selectKey = (i) => {
-  const c = (e, a = "inactive") => {
+  const d = (e, a = "inactive") => {
     if (e === void 0)
       return "";
     const n = e.label ?? String(e.value);
@@ -2712,40 +2748,45 @@ const selectKey = (i) => {
     initialValue: i.initialValue,
     caseSensitive: i.caseSensitive,
     render() {
-      const e = i.withGuide ?? settings.withGuide, a = `${e ? `${styleText("gray", S_BAR)}
-` : ""}${symbol(this.state)}  ${i.message}
+      const e = i.withGuide ?? settings.withGuide, a = wrapTextWithPrefix(
+        i.output,
+        i.message,
+        e ? `${symbolBar(this.state)}  ` : "",
+        `${symbol(this.state)}  `
+      ), n = `${e ? `${styleText("gray", S_BAR)}
+` : ""}${a}
 `;
       switch (this.state) {
         case "submit": {
-          const n = e ? `${styleText("gray", S_BAR)}  ` : "", r = this.options.find((l) => l.value === this.value) ?? i.options[0], u = wrapTextWithPrefix(
+          const s = e ? `${styleText("gray", S_BAR)}  ` : "", r = this.options.find((c) => c.value === this.value) ?? i.options[0], $ = wrapTextWithPrefix(
             i.output,
-            c(r, "selected"),
-            n
+            d(r, "selected"),
+            s
           );
-          return `${a}${u}`;
+          return `${n}${$}`;
         }
         case "cancel": {
-          const n = e ? `${styleText("gray", S_BAR)}  ` : "", r = wrapTextWithPrefix(
+          const s = e ? `${styleText("gray", S_BAR)}  ` : "", r = wrapTextWithPrefix(
             i.output,
-            c(this.options[0], "cancelled"),
-            n
+            d(this.options[0], "cancelled"),
+            s
           );
-          return `${a}${r}${e ? `
+          return `${n}${r}${e ? `
 ${styleText("gray", S_BAR)}` : ""}`;
         }
         default: {
-          const n = e ? `${styleText("cyan", S_BAR)}  ` : "", r = e ? styleText("cyan", S_BAR_END) : "", u = this.options.map(
-            (l, $) => wrapTextWithPrefix(
+          const s = e ? `${styleText("cyan", S_BAR)}  ` : "", r = e ? styleText("cyan", S_BAR_END) : "", $ = this.options.map(
+            (c, o) => wrapTextWithPrefix(
               i.output,
-              c(
-                l,
-                l.disabled ? "disabled" : $ === this.cursor ? "active" : "inactive"
+              d(
+                c,
+                c.disabled ? "disabled" : o === this.cursor ? "active" : "inactive"
               ),
-              n
+              s
             )
           ).join(`
 `);
-          return `${a}${u}
+          return `${n}${$}
 ${r}
 `;
         }
@@ -2756,6 +2797,7 @@ ${r}
 
 const i = `${(0,external_node_util_.styleText)("gray", S_BAR)}  `;
 const stream = {
+  /** Write chunks with an optional `symbol` at the start of the message. */
   message: async (e, { symbol: l = (0,external_node_util_.styleText)("gray", S_BAR) } = {}) => {
     process.stdout.write(`${(0,external_node_util_.styleText)("gray", S_BAR)}
 ${l}  `);
@@ -2772,12 +2814,17 @@ ${i}${r.trimStart()}`), s = 3 + (0,external_node_util_.stripVTControlCharacters)
     process.stdout.write(`
 `);
   },
+  /** Stream a message with the informational symbol. */
   info: (e) => stream.message(e, { symbol: (0,external_node_util_.styleText)("blue", S_INFO) }),
+  /** Stream a message with the success symbol. */
   success: (e) => stream.message(e, { symbol: (0,external_node_util_.styleText)("green", S_SUCCESS) }),
+  /** Stream a message with the step symbol. */
   step: (e) => stream.message(e, { symbol: (0,external_node_util_.styleText)("green", S_STEP_SUBMIT) }),
+  /** Stream a message with the warning symbol. */
   warn: (e) => stream.message(e, { symbol: (0,external_node_util_.styleText)("yellow", S_WARN) }),
-  /** alias for `log.warn()`. */
+  /** Alias for `stream.warn()`. */
   warning: (e) => stream.warn(e),
+  /** Stream a message with the error symbol. */
   error: (e) => stream.message(e, { symbol: (0,external_node_util_.styleText)("red", S_ERROR) })
 };
 
@@ -2909,7 +2956,7 @@ ${e.value}` : e.value;
   };
 };
 
-const dist_text = (t) => new n({
+const dist_text = (t) => new dist_l({
   validate: t.validate,
   placeholder: t.placeholder,
   defaultValue: t.defaultValue,
@@ -2918,17 +2965,22 @@ const dist_text = (t) => new n({
   signal: t.signal,
   input: t.input,
   render() {
-    const r = t?.withGuide ?? dist_settings.withGuide, l = `${`${r ? `${(0,external_node_util_.styleText)("gray", S_BAR)}
-` : ""}${symbol(this.state)}  `}${t.message}
-`, d = t.placeholder && t.placeholder.length > 0 ? (
+    const r = t?.withGuide ?? dist_settings.withGuide, d = dist_wrapTextWithPrefix(
+      t.output,
+      t.message,
+      r ? `${symbolBar(this.state)}  ` : "",
+      `${symbol(this.state)}  `
+    ), l = `${r ? `${(0,external_node_util_.styleText)("gray", S_BAR)}
+` : ""}${d}
+`, $ = t.placeholder && t.placeholder.length > 0 ? (
       // biome-ignore lint/style/noNonNullAssertion: guarded by placeholder.length > 0
       (0,external_node_util_.styleText)("inverse", t.placeholder[0]) + (0,external_node_util_.styleText)("dim", t.placeholder.slice(1))
-    ) : (0,external_node_util_.styleText)(["inverse", "hidden"], "_"), o = this.userInput ? this.userInputWithCursor : d, s = this.value ?? "";
+    ) : (0,external_node_util_.styleText)(["inverse", "hidden"], "_"), o = this.userInput ? this.userInputWithCursor : $, s = this.value ?? "";
     switch (this.state) {
       case "validating": {
-        const n = r ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", i = r ? (0,external_node_util_.styleText)("cyan", S_BAR_END) : "", c = (0,external_node_util_.styleText)("dim", o), $ = (0,external_node_util_.styleText)("dim", "Validating...");
+        const n = r ? `${(0,external_node_util_.styleText)("cyan", S_BAR)}  ` : "", i = r ? (0,external_node_util_.styleText)("cyan", S_BAR_END) : "", c = (0,external_node_util_.styleText)("dim", o), m = (0,external_node_util_.styleText)("dim", "Validating...");
         return `${l}${n}${c}
-${i}  ${$}
+${i}  ${m}
 `;
       }
       case "error": {

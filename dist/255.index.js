@@ -10,7 +10,7 @@ export const modules = {
 /* harmony export */ });
 /* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78474);
 /* harmony import */ var _actions_http_client_lib_proxy__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19783);
-/* harmony import */ var undici__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24371);
+/* harmony import */ var undici8__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72560);
 /* harmony import */ var _adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(92432);
 /* harmony import */ var _adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95070);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32789);
@@ -75,7 +75,7 @@ async function get(url, { maxBytes, idleSeconds = IDLE_SECONDS }, signal) {
     const listener = (0,node_events__WEBPACK_IMPORTED_MODULE_0__.addAbortListener)(signal, () => end(signal.reason));
     const idle = setTimeout(() => end(new Error(`nothing arrived for ${idleSeconds} seconds`)), idleSeconds * 1000);
     const receive = async () => {
-        const { statusCode, headers, body } = await (0,undici__WEBPACK_IMPORTED_MODULE_2__.request)(url, { dispatcher, headers: { 'user-agent': 'fleet-role' } });
+        const { statusCode, headers, body } = await (0,undici8__WEBPACK_IMPORTED_MODULE_2__/* .request */ .Em)(url, { dispatcher, headers: { 'user-agent': 'fleet-role' } });
         body.on('error', () => { });
         if (REDIRECTS.has(statusCode) && typeof headers.location === 'string')
             return new URL(headers.location, url);
@@ -106,118 +106,20 @@ async function get(url, { maxBytes, idleSeconds = IDLE_SECONDS }, signal) {
 function dispatcherFor(url, onFailure) {
     const proxy = (0,_actions_http_client_lib_proxy__WEBPACK_IMPORTED_MODULE_1__/* .getProxyUrl */ .s)(url);
     if (!proxy?.hostname)
-        return new undici__WEBPACK_IMPORTED_MODULE_2__.Agent();
+        return new undici8__WEBPACK_IMPORTED_MODULE_2__/* .Agent */ .g6({ allowH2: false });
     const login = `${proxy.username}:${proxy.password}`;
-    return new undici__WEBPACK_IMPORTED_MODULE_2__.ProxyAgent({
+    return new undici8__WEBPACK_IMPORTED_MODULE_2__/* .ProxyAgent */ .kT({
         uri: proxy.origin,
+        allowH2: false,
+        proxyTunnel: true,
         ...(login !== ':' && { token: `Basic ${Buffer.from(login).toString('base64')}` }),
-        clientFactory: (origin, options) => new undici__WEBPACK_IMPORTED_MODULE_2__.Pool(origin, options).on('disconnect', (_origin, _targets, error) => {
+        clientFactory: (origin, options) => new undici8__WEBPACK_IMPORTED_MODULE_2__/* .Pool */ .bC(origin, options).on('disconnect', (_origin, _targets, error) => {
             if (error.code === 'UND_ERR_SOCKET')
                 onFailure(new Error('the proxy closed the connection'));
         }),
     });
 }
 
-
-/***/ }),
-
-/***/ 19783:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   s: () => (/* binding */ getProxyUrl)
-/* harmony export */ });
-/* unused harmony export checkBypass */
-function getProxyUrl(reqUrl) {
-    const usingSsl = reqUrl.protocol === 'https:';
-    if (checkBypass(reqUrl)) {
-        return undefined;
-    }
-    const proxyVar = (() => {
-        if (usingSsl) {
-            return process.env['https_proxy'] || process.env['HTTPS_PROXY'];
-        }
-        else {
-            return process.env['http_proxy'] || process.env['HTTP_PROXY'];
-        }
-    })();
-    if (proxyVar) {
-        try {
-            return new DecodedURL(proxyVar);
-        }
-        catch (_a) {
-            if (!proxyVar.startsWith('http://') && !proxyVar.startsWith('https://'))
-                return new DecodedURL(`http://${proxyVar}`);
-        }
-    }
-    else {
-        return undefined;
-    }
-}
-function checkBypass(reqUrl) {
-    if (!reqUrl.hostname) {
-        return false;
-    }
-    const reqHost = reqUrl.hostname;
-    if (isLoopbackAddress(reqHost)) {
-        return true;
-    }
-    const noProxy = process.env['no_proxy'] || process.env['NO_PROXY'] || '';
-    if (!noProxy) {
-        return false;
-    }
-    // Determine the request port
-    let reqPort;
-    if (reqUrl.port) {
-        reqPort = Number(reqUrl.port);
-    }
-    else if (reqUrl.protocol === 'http:') {
-        reqPort = 80;
-    }
-    else if (reqUrl.protocol === 'https:') {
-        reqPort = 443;
-    }
-    // Format the request hostname and hostname with port
-    const upperReqHosts = [reqUrl.hostname.toUpperCase()];
-    if (typeof reqPort === 'number') {
-        upperReqHosts.push(`${upperReqHosts[0]}:${reqPort}`);
-    }
-    // Compare request host against noproxy
-    for (const upperNoProxyItem of noProxy
-        .split(',')
-        .map(x => x.trim().toUpperCase())
-        .filter(x => x)) {
-        if (upperNoProxyItem === '*' ||
-            upperReqHosts.some(x => x === upperNoProxyItem ||
-                x.endsWith(`.${upperNoProxyItem}`) ||
-                (upperNoProxyItem.startsWith('.') &&
-                    x.endsWith(`${upperNoProxyItem}`)))) {
-            return true;
-        }
-    }
-    return false;
-}
-function isLoopbackAddress(host) {
-    const hostLower = host.toLowerCase();
-    return (hostLower === 'localhost' ||
-        hostLower.startsWith('127.') ||
-        hostLower.startsWith('[::1]') ||
-        hostLower.startsWith('[0:0:0:0:0:0:0:1]'));
-}
-class DecodedURL extends URL {
-    constructor(url, base) {
-        super(url, base);
-        this._decodedUsername = decodeURIComponent(super.username);
-        this._decodedPassword = decodeURIComponent(super.password);
-    }
-    get username() {
-        return this._decodedUsername;
-    }
-    get password() {
-        return this._decodedPassword;
-    }
-}
-//# sourceMappingURL=proxy.js.map
 
 /***/ })
 

@@ -319,7 +319,7 @@ class Shlexer {
         // Non-printable ASCII characters
         'a': () => '\x07',
         'b': () => '\x08',
-        'e|E': () => '\x1b',
+        '[eE]': () => '\x1b',
         'f': () => '\x0c',
         'n': () => '\x0a',
         'r': () => '\x0d',
@@ -327,14 +327,18 @@ class Shlexer {
         'v': () => '\x0b',
 
         // Octal bytes
-        '([0-7]{1,3})': (x) => String.fromCharCode(parseInt(x, 8)),
+        '([0-7]{1,3})': (x) => String.fromCharCode(parseInt(x, 8) & 0xff),
 
         // Hexadecimal bytes
         'x([0-9a-fA-F]{1,2})': (x) => String.fromCharCode(parseInt(x, 16)),
 
-        // Unicode code units
+        // Unicode escapes
         'u([0-9a-fA-F]{1,4})': (x) => String.fromCharCode(parseInt(x, 16)),
-        'U([0-9a-fA-F]{1,8})': (x) => String.fromCharCode(parseInt(x, 16)),
+        'U([0-9a-fA-F]{1,8})': (x) => {
+          const codePoint = parseInt(x, 16)
+          if (codePoint > 0x10ffff) { return String.fromCharCode(codePoint) }
+          return String.fromCodePoint(codePoint)
+        },
 
         // Control characters
         // https://en.wikipedia.org/wiki/Control_character#How_control_characters_map_to_keyboards
@@ -375,7 +379,8 @@ class Shlexer {
     let inQuote = false
     let inDollarQuote = false
     let escaped = false
-    let lastDollar = -2 // position of last dollar sign we saw
+    let afterDollar = false
+    let quoteStart = 0 // where the current quoted string starts in the token
     let token
 
     if (this.debug) {
@@ -393,7 +398,7 @@ class Shlexer {
           'accumulated:', token,
           'inQuote:', inQuote,
           'inDollarQuote:', inDollarQuote,
-          'lastDollar:', lastDollar,
+          'afterDollar:', afterDollar,
           'escaped:', escaped
         )
       }
@@ -417,6 +422,7 @@ class Shlexer {
           token = (token || '') + escaped + char
         } else {
           // Just use the literal character
+          afterDollar = false
           token = (token || '') + char
         }
 
@@ -439,7 +445,10 @@ class Shlexer {
       if (inQuote !== false) {
         // String is finished. Don't grab the quote character.
         if (char === inQuote) {
-          token = this.processEscapes(token, inQuote, inDollarQuote === '\'')
+          // Only interpret escapes inside this quoted string. The text before
+          // it in the same token has already been processed.
+          token = token.slice(0, quoteStart) + this.processEscapes(
+            token.slice(quoteStart), inQuote, inDollarQuote === '\'')
           inQuote = false
           inDollarQuote = false
           continue
@@ -453,7 +462,8 @@ class Shlexer {
       // This is the start of a new string, don't accumulate the quotation mark
       if (this.quotes.includes(char)) {
         inQuote = char
-        if (lastDollar === pos - 1) {
+        if (afterDollar) {
+          afterDollar = false
           if (char === '\'' && !this.ansiCQuotes) {
             // Feature not enabled
           } else if (char === '"' && !this.localeQuotes) {
@@ -470,14 +480,12 @@ class Shlexer {
           token = token.slice(0, -1)
         }
 
+        quoteStart = token.length
         continue
       }
 
-      // This is a dollar sign, record that we saw it in case it's the start of
-      // an ANSI C or localized string
-      if (inQuote === false && char === '$') {
-        lastDollar = pos
-      }
+      // An unescaped dollar sign can introduce an ANSI C or localized string
+      afterDollar = char === '$'
 
       // This is whitespace, so yield the token if we have one
       if (this.whitespace.includes(char)) {

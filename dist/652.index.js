@@ -98,7 +98,7 @@ function terminalOptions() {
 /* harmony export */ });
 let loaded;
 async function loadToolkit() {
-    loaded ??= await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(260), __webpack_require__.e(317)]).then(__webpack_require__.bind(__webpack_require__, 54317));
+    loaded ??= await Promise.all(/* import() */[__webpack_require__.e(119), __webpack_require__.e(260), __webpack_require__.e(317)]).then(__webpack_require__.bind(__webpack_require__, 54317));
 }
 function needsToolkit() {
     return ['GITHUB_ACTIONS', 'GITHUB_OUTPUT', 'GITHUB_STEP_SUMMARY'].some((name) => process.env[name]);

@@ -288,8 +288,8 @@ var errors = __webpack_require__(32789);
 var manual = __webpack_require__(24604);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
-// EXTERNAL MODULE: ./node_modules/commander/esm.mjs
-var esm = __webpack_require__(48179);
+// EXTERNAL MODULE: ./node_modules/commander/index.js + 6 modules
+var commander = __webpack_require__(67375);
 // EXTERNAL MODULE: ./lib/core/operations/command-properties.js
 var command_properties = __webpack_require__(79785);
 // EXTERNAL MODULE: ./lib/core/text/quoting.js
@@ -357,7 +357,7 @@ function readCommandLine(args) {
         program.parse(needsDefault ? ['plan', ...spelledOut] : spelledOut, { from: 'user' });
     }
     catch (error) {
-        if (!(error instanceof esm/* CommanderError */.b7))
+        if (!(error instanceof commander/* CommanderError */.b7))
             throw error;
         if (error.exitCode === 0)
             return null;
@@ -580,9 +580,9 @@ async function parseAndRun(args, logger) {
 /* harmony export */   S: () => (/* binding */ describeUnsupportedNodeJs)
 /* harmony export */ });
 function describeUnsupportedNodeJs() {
-    if ('groupBy' in Map)
+    if ('escape' in RegExp)
         return null;
-    return `fleet-role requires Node.js 22 or newer, but found ${process.version}. Upgrade Node.js.`;
+    return `fleet-role requires Node.js 26 or newer, but found ${process.version}. Upgrade Node.js.`;
 }
 
 
@@ -600,8 +600,8 @@ __webpack_require__.d(__webpack_exports__, {
   tT: () => (/* binding */ switchNames)
 });
 
-// EXTERNAL MODULE: ./node_modules/commander/esm.mjs
-var esm = __webpack_require__(48179);
+// EXTERNAL MODULE: ./node_modules/commander/index.js + 6 modules
+var commander = __webpack_require__(67375);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
 // EXTERNAL MODULE: ./lib/core/messages/manual.js
@@ -808,7 +808,7 @@ const OPTIONS = {
 };
 function createProgram(onCommand, isHelpShort = false) {
     const { version } = JSON.parse((0,assets/* asset */.LY)('../package.json'));
-    const program = new esm/* Command */.uB('fleet-role')
+    const program = new commander/* Command */.uB('fleet-role')
         .description('Manage k3s server and agent roles from an Ansible inventory.')
         .usage('COMMAND [options] | --version')
         .version(version, '--version', 'Print the version.')
@@ -841,7 +841,7 @@ function createHelpLayout(program, examples, common, others) {
         subcommandTerm: (command) => `${command.name()} ${command.usage().replace('[options]', '').trim()}`.trim(),
         optionTerm: ({ flags }) => (flags === '--rollout' ? '--rollout [all|none]' : flags),
         formatHelp(command, helper) {
-            const all = new esm/* Help */._V().visibleOptions(program);
+            const all = new commander/* Help */._V().visibleOptions(program);
             const commonNames = common.split(' ');
             const names = [...new Set([...commonNames, ...others.split(' ')])];
             const listed = names.flatMap((name) => all.filter((each) => each.name() === name));
@@ -851,7 +851,7 @@ function createHelpLayout(program, examples, common, others) {
                 option.description = describeOption(command.name(), option);
             }
             helper.visibleOptions = () => listed;
-            const [usage, description, ...lists] = esm/* Help */._V.prototype.formatHelp.call(helper, command, helper).split('\n\n');
+            const [usage, description, ...lists] = commander/* Help */._V.prototype.formatHelp.call(helper, command, helper).split('\n\n');
             return [usage, description, examples, ...lists].join('\n\n');
         },
     };
@@ -869,16 +869,16 @@ function switchNames() {
     return allOptions().flatMap((option) => (option.required ? [] : option.name()));
 }
 function allOptions() {
-    const options = Object.entries(OPTIONS).map(([flags, description]) => new esm/* Option */.c$(flags, description));
+    const options = Object.entries(OPTIONS).map(([flags, description]) => new commander/* Option */.c$(flags, description));
     for (const [name, input] of Object.entries(declaredInputs())) {
         if (name === 'become-password' || options.some((option) => option.name() === name))
             continue;
         if (isSwitch(input)) {
-            options.push(new esm/* Option */.c$(`--${name}`, input.description), new esm/* Option */.c$(`--no-${name}`).hideHelp());
+            options.push(new commander/* Option */.c$(`--${name}`, input.description), new commander/* Option */.c$(`--no-${name}`).hideHelp());
         }
         else {
             const suffix = input.default === '' ? '' : ` Default: ${input.default}.`;
-            options.push(new esm/* Option */.c$(`--${name} <${VALUES[name] ?? 'value'}>`, input.description + suffix));
+            options.push(new commander/* Option */.c$(`--${name} <${VALUES[name] ?? 'value'}>`, input.description + suffix));
         }
     }
     return options;
@@ -2074,7 +2074,7 @@ else if (isAtTerminal()) {
     process.exitCode = await (0,_cli_main_js__WEBPACK_IMPORTED_MODULE_1__/* .runCli */ .a)(['--help']);
 }
 else if (unsupported === null) {
-    const { runAction } = await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(260), __webpack_require__.e(317), __webpack_require__.e(905)]).then(__webpack_require__.bind(__webpack_require__, 64905));
+    const { runAction } = await Promise.all(/* import() */[__webpack_require__.e(119), __webpack_require__.e(260), __webpack_require__.e(317), __webpack_require__.e(905)]).then(__webpack_require__.bind(__webpack_require__, 64905));
     process.exitCode = await runAction();
 }
 else {

@@ -1029,7 +1029,7 @@ const WILDCARDS = { '**/': '(?:.*/)?', '**': '.*', '*': '[^/]*' };
 function toRegExp(pattern) {
     const source = pattern.replace(/\*\*\/|\*\*?|(\\.|\[[a-zA-Z0-9-]+\]|.)([?+]?)/g, (token, atom = '', repeat = '') => {
         const isClass = /^\[.+\]$/.test(atom);
-        return WILDCARDS[token] ?? `${isClass ? atom : atom.slice(-1).replace(/\W/, '\\$&')}${repeat}`;
+        return WILDCARDS[token] ?? `${isClass ? atom : RegExp.escape(atom.slice(-1))}${repeat}`;
     });
     return new RegExp(`^${source}$`);
 }
@@ -41164,7 +41164,7 @@ function describesNodeItself(flag, value) {
 }
 function wholeNamePattern(name) {
     const boundary = (0,external_node_net_.isIP)(name) === 6 ? '[\\w:]' : '[\\w.-]';
-    return `(?<!${boundary})${name.replace(/[^\w]/g, '\\$&')}(?!${boundary}|=)`;
+    return `(?<!${boundary})${RegExp.escape(name)}(?!${boundary}|=)`;
 }
 function withOwnIdentity(service, counterparts, joinUrl) {
     if (counterparts.size === 0)
@@ -43177,7 +43177,7 @@ function openReleases(base = GITHUB_RELEASES, signal) {
     };
 }
 async function loadAndDownload(url, options) {
-    const { download } = await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 39255));
+    const { download } = await Promise.all(/* import() */[__webpack_require__.e(348), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 39255));
     return download(url, options);
 }
 
@@ -51660,7 +51660,7 @@ async function invoke(frontEnd) {
     const logger = (0,github_logger/* processLogger */.k0)();
     const signal = handleInterrupts(logger);
     let workflow = null;
-    const github = process.env.GITHUB_EVENT_NAME ? await Promise.all(/* import() */[__webpack_require__.e(752), __webpack_require__.e(239), __webpack_require__.e(433)]).then(__webpack_require__.bind(__webpack_require__, 52356)) : null;
+    const github = process.env.GITHUB_EVENT_NAME ? await Promise.all(/* import() */[__webpack_require__.e(119), __webpack_require__.e(239), __webpack_require__.e(356)]).then(__webpack_require__.bind(__webpack_require__, 52356)) : null;
     const payload = github?.readPayload() ?? {};
     const pullRequest = payload.pull_request?.number;
     const destinations = () => ({
@@ -56651,7 +56651,7 @@ function buildPattern(texts) {
     return new RegExp(longestFirst.map(toAlternative).join('|'), 'gi');
 }
 function toAlternative(text) {
-    const escaped = text.slice(0, MAX_SPELLING_LENGTH).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+    const escaped = RegExp.escape(text.slice(0, MAX_SPELLING_LENGTH));
     if (text.length >= MAX_SPELLING_LENGTH)
         return `${escaped}.*`;
     const startOfWord = /^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : '';

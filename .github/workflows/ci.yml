@@ -22,7 +22,7 @@ jobs:
       contents: read
     # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged --volume /var/lib/docker
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1

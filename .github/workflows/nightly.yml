@@ -28,7 +28,7 @@ jobs:
       contents: read
     # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged --volume /var/lib/docker
     env:
       FLEET_ROLE_TOOLS: all
@@ -65,7 +65,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
         with:
-          node-version: 24
+          node-version: 26
       - name: Install
         run: npm ci --no-audit --no-fund
       - name: Play a range of seeds that no earlier night has played

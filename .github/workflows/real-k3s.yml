@@ -48,7 +48,7 @@ jobs:
       contents: read
     # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged --volume /var/lib/docker --volume /lib/modules:/lib/modules:ro
     env:
       # The Compose jobs run 1.34, the release of the pinned digest. To raise it, change the next four values together,

@@ -1,4 +1,4 @@
-// `npx node test/conformance/conformance.mjs [INVENTORIES [SEED]]` compares how fleet-role and ansible-core read random
+// `node test/conformance/conformance.mjs [INVENTORIES [SEED]]` compares how fleet-role and ansible-core read random
 // inventories. It prints each difference with its inventory and exits with status 1 if there are any.
 import '../../scripts/typescript.mjs';
 import { spawnSync } from 'node:child_process';
@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { inventories, PASSWORD } from './inventories.mjs';
 
 const { CommitReader } = await import('#core/inventory/commit-reader.js');
@@ -57,7 +57,7 @@ function differences(ours, theirs, path = '') {
 
 const folder = mkdtempSync(join(tmpdir(), 'fleet-role-conformance-'));
 try {
-  const samples = fc.sample(inventories, { numRuns: count, seed });
+  const samples = await fc.sample(inventories, { numRuns: count, seed });
   const asked = samples.map(({ files, inventory }, index) => {
     const root = join(folder, String(index));
     for (const [path, text] of Object.entries(files)) {

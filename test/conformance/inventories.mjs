@@ -1,5 +1,5 @@
 import { Vault } from 'ansible-vault';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 
 export const PASSWORD = 'correct horse';

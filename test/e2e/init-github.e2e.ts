@@ -441,7 +441,7 @@ describe('branch protection', () => {
       const stage = line.includes('environments') ? github.writes.filter(changesEnvironment).length : '';
       return seen.size < seen.add(line + stage).size;
     };
-    for (let code = 1; code !== 0; ) {
+    for (let code = 1; code !== 0;) {
       const stored = github.protection.secretsOn('main');
       const missing = OAUTH.filter((_, index) => !stored.has(['TS_OAUTH_CLIENT_ID', 'TS_OAUTH_SECRET'][index]));
       const earlier = seen.size;

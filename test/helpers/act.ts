@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import type { ActionEvent } from './events.js';
 import { runLoopbackOnly } from './loopback-only.js';
+import { RUNNER_NODE } from './runner-node.js';
 import { temporaryFolder } from './temporary.js';
 import type { UnreachableFleet } from './unreachable-fleet.js';
 import { ROOT } from './workstation.js';
@@ -27,7 +28,7 @@ export async function runAct(event: ActionEvent, options: ActOptions): Promise<{
   const { origin, privateKey, token = 'full-token', inputs } = options;
   const directory = await temporaryFolder('act');
   const environment = [
-    `PATH=${dirname(process.execPath)}:${process.env.PATH}`,
+    `PATH=${dirname(RUNNER_NODE)}:${process.env.PATH}`,
     `HOME=${join(directory, 'home')}`,
     `DOCKER_HOST=unix://${join(directory, 'no-docker.sock')}`,
     'ACT_DISABLE_VERSION_CHECK=1',

@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { USER_PATH } from './command.js';
 import { compileCache } from './compile-cache.js';
 import { type ActionEvent, environmentOf } from './events.js';
+import { RUNNER_NODE } from './runner-node.js';
 import { temporaryFolder } from './temporary.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -123,7 +124,7 @@ async function runBundle(
   { killWhen, onOutput, signal = 'SIGKILL' }: RunActionOptions = {},
 ): Promise<Pick<ActionResult, 'exitCode' | 'log'>> {
   const { runs } = parse(await readFile(join(ROOT, 'action.yml'), 'utf8'));
-  const child = spawn(process.execPath, [join(ROOT, runs[step])], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(RUNNER_NODE, [join(ROOT, runs[step])], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   let log = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => {

@@ -96,12 +96,7 @@ interface K3s {
  * `{ takenBy }`, another machine of the fleet, accept it.
  */
 export type Death =
-  | 'read-only disk'
-  | 'full disk'
-  | 'broken engine'
-  | 'other host key'
-  | 'stranger'
-  | { readonly takenBy: string };
+  'read-only disk' | 'full disk' | 'broken engine' | 'other host key' | 'stranger' | { readonly takenBy: string };
 
 /** `off`: stopped, and not started at boot. `loops`: in a crash loop. `waits`: an agent whose URL does not answer. */
 export type ModelService = 'runs' | 'held' | 'off' | 'absent' | 'loops' | 'waits';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as events from './events.js';
 import { MIGRATION_FAULTS, machineOf, reboot, type State, start, withMachine } from './fleet.js';
 import type { World } from './world.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { statusBlocks } from '#core/report/commands/status.js';
 import * as events from './events.js';
@@ -47,7 +47,7 @@ test('the operator powers off a broken server, whose datastore stays, and promot
 // Few sequences end in a dead end, so this takes the last resort first, in fleets that advice could have repaired.
 test('it does no damage to a randomly broken fleet, and the advice finishes what it leaves', async () => {
   let count = 0;
-  for (const drawn of fc.sample(sequence, { seed: 1, numRuns: Number(process.env.FLEET_ROLE_RUNS ?? 40) })) {
+  for (const drawn of await fc.sample(sequence, { seed: 1, numRuns: Number(process.env.FLEET_ROLE_RUNS ?? 40) })) {
     const world = worldFor(drawn);
     world.violations = [];
     await breakFleet(world, drawn);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hasQuorum, quiesce } from './fleet.js';
 import { type Sequence, sequence } from './generator.js';
 import { keepWhatWorks } from './keep-what-works.js';
@@ -77,7 +77,8 @@ export async function playSeed(seed: number, shrinks = true): Promise<Failure | 
     shortest = failure;
     return false;
   });
-  const { failed, errorInstance } = await fc.check(holds, { seed, numRuns: 1, unbiased: true, endOnFailure: !shrinks });
-  if (failed && shortest === null) throw errorInstance;
+  await fc.assert(holds, { seed, numRuns: 1, plugins: [fc.unbiased()], endOnFailure: !shrinks }).catch((error) => {
+    if (shortest === null) throw error.cause ?? error;
+  });
   return shortest;
 }

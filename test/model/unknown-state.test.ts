@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Step } from '#core/operations/step.js';
 import { unknown } from '#core/state/observed/known.js';

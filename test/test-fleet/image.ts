@@ -7,7 +7,9 @@ import { docker } from '../helpers/docker.js';
 
 /** Installed in addition to Debian's essential packages. Hosts have no Python. */
 const PACKAGES =
-  'systemd-sysv dbus openssh-server sudo procps iproute2 libstdc++6 ca-certificates libdevmapper1.02.1'.split(' ');
+  'systemd-sysv dbus openssh-server sudo procps iproute2 libatomic1 libstdc++6 ca-certificates libdevmapper1.02.1'.split(
+    ' ',
+  );
 
 /** Commands that customize the new root, `$1`. */
 const HOOKS = [

@@ -25,7 +25,7 @@ const WILDCARDS: Readonly<Record<string, string>> = { '**/': '(?:.*/)?', '**': '
 function toRegExp(pattern: string): RegExp {
   const source = pattern.replace(/\*\*\/|\*\*?|(\\.|\[[a-zA-Z0-9-]+\]|.)([?+]?)/g, (token, atom = '', repeat = '') => {
     const isClass = /^\[.+\]$/.test(atom);
-    return WILDCARDS[token] ?? `${isClass ? atom : atom.slice(-1).replace(/\W/, '\\$&')}${repeat}`;
+    return WILDCARDS[token] ?? `${isClass ? atom : RegExp.escape(atom.slice(-1))}${repeat}`;
   });
   return new RegExp(`^${source}$`);
 }

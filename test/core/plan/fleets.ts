@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MaintenanceMode } from '#core/operations/restart-record.js';
 import { assumeBase } from '#core/plan/inputs/offline-assumptions.js';
 import type { ClusterState } from '#core/state/cluster-state.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFleet } from '#core/fleet/read-fleet.js';
 import { planInputs } from '#core/plan/inputs/plan-inputs.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CRASHING, putDnsDeployment, putDnsPod, putPod, READY } from '../../adapters/kubernetes/objects.js';
 import type { Job, JobOptions } from '../../docs/on-github.js';
@@ -83,11 +83,11 @@ describe.each([
   describe.each([
     ['a DaemonSet', 1],
     ['Deployments alone', 2],
-  ])('a release that breaks %s stops within %i nodes, and its report leads back', (kind, limit) => {
-    const cases = fc.sample(releases, {
+  ])('a release that breaks %s stops within %i nodes, and its report leads back', async (kind, limit) => {
+    const cases = await fc.sample(releases, {
       seed: 137 + limit + 2 * Number(macs),
       numRuns: propertyRuns(3),
-      unbiased: true,
+      plugins: [fc.unbiased()],
     });
     const edges = [0, 60].map((delay) => ({ delay, namespace: 'apps', servers: 3, hasImmuneDaemonSet: true }));
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Job, JobOptions } from '../../docs/on-github.js';
 import { minis } from '../../docs/samples/operator.js';
@@ -143,7 +143,11 @@ describe.each([
       minLength: 3,
       maxLength: 7,
     });
-    const [placed] = fc.sample(placements, { seed: seed * 100 + index * 2 + Number(macs), numRuns: 1, unbiased: true });
+    const [placed] = await fc.sample(placements, {
+      seed: seed * 100 + index * 2 + Number(macs),
+      numRuns: 1,
+      plugins: [fc.unbiased()],
+    });
     const [owner, pods] = [await upgradingOwner({ macs }), new FragilePods()];
     pods.commandReboots = title === 'a command';
     for (const [kind, node] of placed) WORKLOADS[kind][0](pods, kind, node);

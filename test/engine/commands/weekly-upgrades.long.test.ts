@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { JobOptions } from '../../docs/on-github.js';
 import { minis } from '../../docs/samples/operator.js';
@@ -78,7 +78,7 @@ describe.each([
     let [minor, patch] = [34, 10];
     const release = () => `v1.${minor}.${patch}+k3s1`;
 
-    for (const week of fc.sample(weeks, { seed, numRuns: WEEKS, unbiased: true })) {
+    for (const week of await fc.sample(weeks, { seed, numRuns: WEEKS, plugins: [fc.unbiased()] })) {
       // Minor releases are months apart, so the last one has reached the servers by the next.
       const hasMinor = owner.running().every((each, index) => index > 2 || each.startsWith(`v1.${minor}.`));
       if (week.isMinor && hasMinor && !hasDatabase && minor < 37) minor++;

@@ -1,6 +1,6 @@
 import { globSync, readFileSync, rmSync } from 'node:fs';
 import { relative } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allHosts } from '#core/fleet/fleet.js';
 import { planVariables } from '#workstation/init/inventory/variables-edit.js';

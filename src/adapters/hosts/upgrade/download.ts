@@ -1,6 +1,6 @@
 import { addAbortListener } from 'node:events';
 import { getProxyUrl } from '@actions/http-client/lib/proxy';
-import { Agent, type Dispatcher, Pool, ProxyAgent, request } from 'undici';
+import { Agent, type Dispatcher, Pool, ProxyAgent, request } from 'undici8';
 import { runningTimeout } from '#adapters/os/running-time.js';
 import { realSleep, retryForAMinute, type Sleep, waitFor } from '#adapters/os/wait.js';
 import { messageOf } from '#core/messages/errors.js';
@@ -118,12 +118,16 @@ async function get(
   }
 }
 
+/** A single transfer gains nothing from HTTP/2, which undici would otherwise negotiate. */
 function dispatcherFor(url: URL, onFailure: (error: Error) => void): Dispatcher {
   const proxy = getProxyUrl(url);
-  if (!proxy?.hostname) return new Agent();
+  if (!proxy?.hostname) return new Agent({ allowH2: false });
   const login = `${proxy.username}:${proxy.password}`;
   return new ProxyAgent({
     uri: proxy.origin,
+    allowH2: false,
+    // Without a tunnel, a request to an http mirror would bypass the handler below.
+    proxyTunnel: true,
     ...(login !== ':' && { token: `Basic ${Buffer.from(login).toString('base64')}` }),
     // If a proxy closes the connection without an answer, undici would reconnect without a pause or a limit.
     clientFactory: (origin, options) =>

@@ -120,14 +120,7 @@ export function createHostBlockerCheck(
  * - `lists`: the lists of etcd members and of Nodes.
  */
 export type ClusterConcern =
-  | 'login'
-  | 'migration'
-  | 'layout'
-  | 'kubectl'
-  | 'identity'
-  | 'readiness'
-  | 'commit'
-  | 'lists';
+  'login' | 'migration' | 'layout' | 'kubectl' | 'identity' | 'readiness' | 'commit' | 'lists';
 
 interface ClusterBlocker extends ClusterRow {
   readonly code: RefusalCode;

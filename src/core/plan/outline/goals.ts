@@ -22,12 +22,7 @@ interface GoalOf<K extends string> {
 const ROLE_GOALS = ['promote', 'demote', 'add-server', 'add-agent', 'remove', 'rejoin'] as const;
 
 export type HostGoalKind =
-  | (typeof ROLE_GOALS)[number]
-  | 'repair'
-  | 'verify'
-  | 'update-guards'
-  | 'update-join-url'
-  | 'update-connection';
+  (typeof ROLE_GOALS)[number] | 'repair' | 'verify' | 'update-guards' | 'update-join-url' | 'update-connection';
 
 export type ApplyGoal = GoalOf<HostGoalKind | 'restore-quorum' | 'adopt' | 'stop-managing' | 'roll-out' | 'roll-back'>;
 

@@ -48,8 +48,7 @@ export interface DoneStep {
 
 /** The agent that can take a dead voter's place. */
 export type Replacement =
-  | { readonly kind: 'found'; readonly host: string }
-  | { readonly kind: 'none'; readonly why: string };
+  { readonly kind: 'found'; readonly host: string } | { readonly kind: 'none'; readonly why: string };
 
 /** The outcome of connecting to a join URL. */
 export interface UrlProbe {

@@ -81,7 +81,7 @@ function buildPattern(texts: Iterable<string>): RegExp {
 }
 
 function toAlternative(text: string): string {
-  const escaped = text.slice(0, MAX_SPELLING_LENGTH).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const escaped = RegExp.escape(text.slice(0, MAX_SPELLING_LENGTH));
   if (text.length >= MAX_SPELLING_LENGTH) return `${escaped}.*`;
   const startOfWord = /^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : '';
   const endOfWord = /[a-z\d]$/.test(text) ? '(?![a-z\\d])' : '';

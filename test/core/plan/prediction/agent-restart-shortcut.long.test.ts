@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { nextSteps } from '#core/plan/next-steps.js';
 import { planSteps, simulateStep } from '#core/plan/simulate-run.js';
@@ -31,7 +31,7 @@ function planRoundByRound(start: ClusterState) {
   }
 }
 
-test.each(fc.sample(anyFleet, { seed: 1, numRuns: 80 }))('excerpts do not change the plan of %j', (fleet) => {
+test.each(await fc.sample(anyFleet, { seed: 1, numRuns: 80 }))('excerpts do not change the plan of %j', (fleet) => {
   const start = stateOf(fleet);
   const { steps, refused, end } = planSteps(start);
   expect({ steps, refused, observed: end.observed }).toEqual(planRoundByRound(start));

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { Vault } from 'ansible-vault';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as gitModule from '#adapters/git/repository.js';
 import { readEvent } from '#adapters/github/events.js';
@@ -261,16 +261,12 @@ describe('no output contains', { timeout: 600_000 }, () => {
     const fleet = await UnreachableFleet.create();
     onTestFinished(() => fleet.close());
     const sample = { ...RUNS, numRuns: 1 };
+    const outsideSops = plantedValue.filter(({ place }) => place !== 'a SOPS file');
     const cases = [
       withFile({ path: 'group_vars/all.yml', text: `ansible_become_password: !${MARKER}\n`, isEncrypted: true }),
       commitsOf('groups', PLACES['a template']('host_vars/n4.yml', 'ansible_user', MARKER)),
-      ...fc
-        .sample(
-          plantedValue.filter(({ place }) => place !== 'a SOPS file'),
-          sample,
-        )
-        .map(withValue),
-      ...fc.sample(damagedFile, sample).map(withFile),
+      ...(await fc.sample(outsideSops, sample)).map(withValue),
+      ...(await fc.sample(damagedFile, sample)).map(withFile),
     ];
     const baseSha = await fleet.repository.commit(cases[0].base);
     for (const [index, { head }] of cases.entries()) {

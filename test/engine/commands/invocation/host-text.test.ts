@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { Vault } from 'ansible-vault';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { relevantLines } from '#adapters/hosts/probes/logs.js';
 import { firstLine, oneLine } from '#adapters/hosts/remote/output.js';
@@ -66,7 +66,7 @@ test("no output has eight characters of a secret in a host's long, coloured line
   session.state = crashLoop(session.state, 'mini2', 'server');
 
   const positions = fc.array(fc.nat(9999), { minLength: LINES_PER_RUN, maxLength: LINES_PER_RUN });
-  const runs = fc.sample(positions, { seed: SEED, numRuns: propertyRuns(CASES.length / LINES_PER_RUN) });
+  const runs = await fc.sample(positions, { seed: SEED, numRuns: propertyRuns(CASES.length / LINES_PER_RUN) });
   for (const [run, numbers] of runs.entries()) {
     const lines = numbers.map((at, index) => lineWith(CASES[(run * LINES_PER_RUN + index) % CASES.length], at));
     const readLog = () => [lines.map((line, index) => READERS[(run + index) % READERS.length](line)).join(' ')];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Job, type JobOptions, OnGitHub } from '../../../docs/on-github.js';
 import { adopted, MACS } from '../../../docs/samples/samples.js';
@@ -162,7 +162,7 @@ test.each(seeds)(
   async (seed) => {
     const sequence = new RoleSequence(await OnGitHub.of(await adopted(MACS)));
     await sequence.on.push();
-    const sample = fc.sample(turns, { seed, numRuns: 8, unbiased: true });
+    const sample = await fc.sample(turns, { seed, numRuns: 8, plugins: [fc.unbiased()] });
     // The checks of the first two pull requests grow old.
     for (const [index, turn] of sample.entries())
       await sequence.play(index < 2 ? { ...turn, action: 'propose' } : turn, index);

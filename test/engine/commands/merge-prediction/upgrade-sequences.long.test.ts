@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findContradiction } from '../../../core/report/contradictions.js';
 import type { Job, JobOptions } from '../../../docs/on-github.js';
@@ -237,7 +237,7 @@ test.each(seeds)(
     const owner = await upgradingOwner({ macs: seed % 3 !== 0 });
     const sequence = new UpgradeSequence(owner);
     await owner.on.nightly();
-    const sample = fc.sample(turns, { seed, numRuns: 10, unbiased: true });
+    const sample = await fc.sample(turns, { seed, numRuns: 10, plugins: [fc.unbiased()] });
     for (const turn of sample) await sequence.play(turn);
     await sequence.play({ ...sample[0], action: 'merge', edit: 'unrelated', fault: 'none' });
   },

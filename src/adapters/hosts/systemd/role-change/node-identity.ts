@@ -86,7 +86,7 @@ function describesNodeItself(flag: string, value: string): boolean {
 /** Matches a whole address or name, so that 10.0.0.2 does not match in 10.0.0.20. */
 function wholeNamePattern(name: string): string {
   const boundary = isIP(name) === 6 ? '[\\w:]' : '[\\w.-]';
-  return `(?<!${boundary})${name.replace(/[^\w]/g, '\\$&')}(?!${boundary}|=)`;
+  return `(?<!${boundary})${RegExp.escape(name)}(?!${boundary}|=)`;
 }
 
 /**

@@ -1,5 +1,5 @@
 // npm run bench: measures plans and an apply through the bundle, including process start-up.
-// `npm run bench -- planning` leaves out the cases on hosts. See docs/development/performance.md.
+// `npm run bench -- planning` leaves out the cases on a test fleet. See docs/development/performance.md.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 
 /**
@@ -13,7 +12,6 @@ export async function ownSeconds(work: () => Promise<unknown>): Promise<number> 
   await work();
   const { profile } = await inspector.post('Profiler.stop');
   inspector.disconnect();
-  if (process.env.PROF) writeFileSync(`${process.env.PROF}.cpuprofile`, JSON.stringify(profile));
 
   // A sample belongs to the innermost of its frames that is in this repository. A parent precedes its children.
   const own = new Set<number>();

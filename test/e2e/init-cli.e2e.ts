@@ -186,7 +186,7 @@ test('without a workflow, the printed commands commit the variables, and the clu
   expect(code, stdout + stderr).toBe(0);
   expect(await changes()).toBe('M group_vars/all.yml');
   expect(unwrapped(stdout)).toMatch(
-    /Next steps So that the playbook keeps the guards.* recreates .* fleet-role apply --inventory hosts.ini --ssh-user ops k3s upgrades /,
+    /Next steps So that the playbook keeps the guards.* recreates .* fleet-role apply --inventory hosts.ini --ssh-user ops\s*$/,
   );
   expect(stdout).not.toMatch(/workflow|\bgh |ssh-keygen/);
   const commands = stdout.match(/^ +git .*$/gm)?.join('\n') ?? '';

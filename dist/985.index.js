@@ -30238,8 +30238,8 @@ function describeJobs(interrupted, affectedCount) {
     if (interrupted.length === affectedCount)
         return 'Running GitHub Actions jobs may be interrupted.';
     if (interrupted.length === 0)
-        return 'GitHub Actions jobs in progress finish first.';
-    return `GitHub Actions jobs in progress finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(interrupted)}.`;
+        return 'GitHub Actions jobs finish first.';
+    return `GitHub Actions jobs finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(interrupted)}.`;
 }
 function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged)) {

@@ -3,7 +3,7 @@
 //   Upgrade n1, n2, n3 and n4 to k3s v1.34.2+k3s1.
 //   k3s changes from v1.34.1+k3s1 to v1.34.2+k3s1.
 //   Release notes: https://github.com/k3s-io/k3s/releases/tag/v1.34.2+k3s1
-//   4 nodes are drained and restarted, one at a time: n1, n2, n3 and n4. GitHub Actions jobs in progress finish first.
+//   4 nodes are drained and restarted, one at a time: n1, n2, n3 and n4. GitHub Actions jobs finish first.
 //   For about 2 minutes, any server failure makes the API unavailable.
 
 import { releaseOf } from '#core/fleet/k3s-version.js';

@@ -4,7 +4,7 @@
 // For example, the summary of a pull request that replaces a server reads:
 //
 //   body     Promote n4 to server and demote n3 to agent.
-//            Both nodes are drained, one at a time. GitHub Actions jobs in progress finish first.
+//            Both nodes are drained, one at a time. GitHub Actions jobs finish first.
 //            etcd members: 3 → 4 → 3. The cluster tolerates one server failure throughout.
 //   closing  Merge to apply. The apply takes about 4 minutes, plus any wait for running jobs.
 //

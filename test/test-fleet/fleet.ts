@@ -62,6 +62,8 @@ export interface FleetOptions {
   readonly tool: ToolName;
   readonly servers: number;
   readonly agents: number;
+  /** The major version of the collection. Default: 4. Only for the collection's Compose layouts. */
+  readonly release?: 2 | 4;
   /** Hosts that are voter-eligible and run an actuator. Only for the collection's Compose layouts. */
   readonly eligible?: readonly string[];
   /** Hosts that run k3s under systemd beside the Compose hosts. Only for the collection's Compose layouts. */
@@ -157,11 +159,12 @@ export class Fleet {
       const [isEligible, isNative] = [options.eligible, options.native].map((names) => names?.includes(name) ?? false);
       return { name, address: `${prefix}.${index + 1}`, role, isEligible, isNative };
     });
-    const { env = {}, hasController = true, hasEtcdLan = false, agentTaints = [] } = options;
+    const { release = 4, env = {}, hasController = true, hasEtcdLan = false, agentTaints = [] } = options;
     const cluster = {
       nodes,
       token: 'fleet-token',
       virtual: `${prefix}.200`,
+      release,
       env,
       hasController,
       hasEtcdLan,

@@ -9,6 +9,7 @@ export function runOn(machines: ReadonlyMap<string, Machine>, cluster: Cluster, 
   return {
     cluster,
     playbook,
+    startedAt: Date.now(),
     nodes,
     machineOf,
     async write(node, left) {

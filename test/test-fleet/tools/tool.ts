@@ -19,6 +19,8 @@ export interface Node {
   readonly tlsSans?: readonly string[];
   /** The collection's `k3s_version`. Null if the inventory leaves it to the default. */
   readonly k3sVersion?: string | null;
+  /** The collection's `k3s_kube_reserved_memory`, likewise. */
+  readonly reservedMemory?: string | null;
 }
 
 /** A cluster as its inventory declares it: all nodes in inventory order. */
@@ -27,6 +29,10 @@ export interface Cluster {
   readonly token: string;
   /** Variables that replace or extend those in the collection's `.env`. */
   readonly env?: Readonly<Record<string, string>>;
+  /** The major version of the collection on its Compose hosts. Default: 4. */
+  readonly release?: 2 | 4;
+  /** The collection's `server_stability_window`, in seconds. Null if it has the default. */
+  readonly stabilityWindow?: number | null;
   /** Whether the collection's own role controller is on. Default: true. */
   readonly hasController?: boolean;
   /** Whether the collection's etcd members use a second network. */
@@ -57,6 +63,8 @@ export interface Run {
   readonly cluster: Cluster;
   /** `site.yml` stands for the tool's main playbook. */
   readonly playbook: string;
+  /** When `ansible-playbook` started, in milliseconds. */
+  readonly startedAt: number;
   /** The hosts that `--limit` selects, in inventory order. */
   readonly nodes: readonly Node[];
   readonly machineOf: (node: Node) => Machine;

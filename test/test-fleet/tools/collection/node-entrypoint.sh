@@ -1,9 +1,10 @@
 #!/bin/sh
-# Usage: node-entrypoint.sh server|agent. Behaves like the entrypoint of exadev.github_runner 2.34 or later.
+# Usage: node-entrypoint.sh server|agent. Behaves like the entrypoint of exadev.github_runner 4.29.5.
 set -u
 role=$1
-role_dir=/etc/github-runner
+role_dir=${FLEET_ROLE_DIR:-/etc/github-runner}
 server_dir=/var/lib/rancher/k3s/server
+kubeconfig=/var/lib/rancher/k3s/admin-kubeconfig.yaml
 
 # Never exits: the restart policy would start it again.
 idle() {
@@ -12,6 +13,14 @@ idle() {
   while :; do
     sleep 3600 &
     wait $!
+  done
+}
+
+# Copies the admin kubeconfig to the volume that kubeconfig-mirror reads.
+publish() {
+  to=/var/lib/github-runner-kubeconfig/kubeconfig.yaml
+  while sleep 2; do
+    [ ! -s $kubeconfig ] || cmp -s $kubeconfig $to || { install -m 644 $kubeconfig $to.new && mv $to.new $to; }
   done
 }
 
@@ -42,7 +51,9 @@ if [ -n "$url" ]; then
 fi
 
 if [ "$role" = server ]; then
-  set -- server --disable=traefik --disable-network-policy --write-kubeconfig-mode=644
+  set -- server --write-kubeconfig="$kubeconfig" --disable=traefik --write-kubeconfig-mode=644
+  [ "${K3S_NETWORK_POLICY_ENFORCED:-}" = true ] || set -- "$@" --disable-network-policy
+  set -- "$@" --kubelet-arg="kube-reserved=cpu=$K3S_KUBE_RESERVED_CPU,memory=$K3S_KUBE_RESERVED_MEMORY"
   set -- "$@" --node-ip="${K3S_ETCD_PEER_ADDRESS:-$address}"
   if [ -n "$url" ]; then
     set -- "$@" --server "$url"
@@ -55,8 +66,10 @@ if [ "$role" = server ]; then
     set -- "$@" --disable-apiserver --disable-controller-manager --disable-scheduler --disable-agent
   fi
   for name in $K3S_TLS_SAN_LIST ${K3S_ETCD_LAN_ADDRESS:-}; do set -- "$@" --tls-san "$name"; done
+  publish &
 else
   set -- agent
 fi
 for taint in ${K3S_NODE_TAINTS:-}; do set -- "$@" --node-taint "$taint"; done
+for label in ${K3S_NODE_LABELS:-}; do set -- "$@" --node-label "$label"; done
 exec k3s "$@"

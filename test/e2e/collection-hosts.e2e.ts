@@ -103,24 +103,13 @@ stage('an etcd-only server is named as regraded', async () => {
   ]);
 });
 
-stage('a stale image is rebuilt, and no member is removed while its container misses the fence', async () => {
-  // The container keeps the directory that it mounted, as it would keep a cached file.
-  await shell('mini-1', 'mv fleet-role.d mounted && cp -a mounted fleet-role.d');
+stage("a stale image is rebuilt, and a demotion ends regrading's level, cordon and taint", async () => {
   await shell('mini-1', `docker exec ${CONTAINERS.server} sh -c 'echo control-plane >${LEVEL}'`);
-  const run = await managed.dispatch(MOVE);
-  expect(run.exitCode).toBe(1);
-  expect(unwrapped(run.log)).toContain('does not see the change to fleet-role.d/role');
-  expect(await fleet.voters()).toEqual(['mini-1', 'mini-2', 'mini-3', 'mini-4']);
-  expect(await shell('mini-4', `docker exec ${CONTAINERS.server} k3s --version`)).toContain(K3S_PIN.replace('-', '+'));
-  await shell('mini-1', `docker restart ${CONTAINERS.server}`);
-  await fleet.until('mini-1 serves the API', async () => (await fleet.kubectl('get --raw /readyz')) === 'ok');
-});
-
-stage("a demotion ends regrading's level, cordon and taint", async () => {
   await fleet.kubectl('taint node mini-1 node-role.kubernetes.io/control-plane=true:NoSchedule');
   await fleet.kubectl('cordon mini-1');
   const run = await managed.dispatch(MOVE);
   expectResult(run, 'applied');
+  expect(await shell('mini-4', `docker exec ${CONTAINERS.server} k3s --version`)).toContain(K3S_PIN.replace('-', '+'));
   expect(unwrapped(run.log)).toContain('the workflow (`mode: apply`, `rollout: true`');
   expect(await fleet.kubectl('get node mini-1 -o jsonpath={.spec}', 'mini-2')).not.toMatch(
     /unschedulable|control-plane/,

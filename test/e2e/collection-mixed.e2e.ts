@@ -6,15 +6,16 @@ import type { ActionResult } from '../helpers/action.js';
 import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { guideRecipe } from '../helpers/playbooks.js';
 import { unwrapped, type Workstation } from '../helpers/workstation.js';
-import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
+import { runCollectionPlaybook, SHORT_WINDOW } from '../test-fleet/collection-playbook.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { BROKEN_DOCKER, type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
-import { CONTAINERS, fileTimes, OVERRIDE, overrideEntries } from './host-state.js';
-import { leftoverKeys } from './leftover-keys.js';
+import { CONTAINERS, fileTimes, lastArguments, OVERRIDE, overrideEntries } from './host-state.js';
+import { ADMIN_KUBECONFIGS, leftoverKeys } from './leftover-keys.js';
 import { readVolume, writeVolume } from './local-volumes.js';
 import { INVENTORY, NewUser } from './new-user.js';
 import { collectionProgram } from './playbook-program.js';
+import { expectQuietPlaybook } from './playbook-run.js';
 import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
 
 // The collection's own shape of fleet, with its controller off: Docker on Macs, and Linux agents under systemd. The user
@@ -125,9 +126,23 @@ stage('the merge adopts it through the generated workflow, and recreates the Doc
   expect(await fleet.kubectl('get nodes -o yaml')).not.toContain('fleet-role/before-restart:');
 });
 
-if (isFullSuite) {
-  stage('the playbook restarts no node and removes no guard', expectHarmlessPlaybookRun);
+stage('the playbook restarts no node and removes no guard', expectHarmlessPlaybookRun);
 
+stage('the first server then loses its datastore, starts no second cluster, and rejoins by a dispatch', async () => {
+  const mac = fleet.machine('mini-1');
+  const identity = async (name: string) => (await fleet.get('/api/v1/namespaces/kube-system', name)).metadata.uid;
+  const starts = async () => (await mac.run(`docker logs ${CONTAINERS.server} 2>&1`)).split('starts: server').length;
+  const [uid, before] = [await identity('mini-2'), await starts()];
+  await fleet.loseDatastore('mini-1');
+  await fleet.until('k3s has started again', async () => (await starts()) > before);
+  expect(await lastArguments(mac, 'server')).toContain('--server https://mini-2');
+  expect(await lastArguments(mac, 'server')).not.toContain('--cluster-init');
+  expectResult(await dispatch({ mode: 'rejoin', host: 'mini-1' }), 'applied');
+  expect([await identity('mini-1'), await fleet.voters('mini-1')]).toEqual([uid, ['mini-1', 'mini-2', 'mini-3']]);
+  await expectQuietPlaybook(fleet, join(user.repository, INVENTORY), ['mini-1']);
+});
+
+if (isFullSuite) {
   stage('a merge moves a server between two Macs, and neither it nor the playbook restarts a third', async () => {
     const before = await nodeInstances();
     const applied = await merge(await propose({ [INVENTORY]: fleet.inventory(SWAPPED) }));
@@ -161,6 +176,7 @@ stage('the advised purge leaves no key, and the playbook then restarts no node a
   const scan = () => leftoverKeys(fleet, inject('tool'), 'mini-1', 'mini-2');
   const found = await scan();
   for (const name of [/server-ca\.key/, /snap\/db/, /\.yaml/]) expect(found).toMatch(name);
+  expect(found.split('\n')).toEqual(expect.arrayContaining(ADMIN_KUBECONFIGS));
   await followPurgeAdvice(move);
   expect.soft(await scan()).toBe('');
   await expectHarmlessPlaybookRun();
@@ -223,7 +239,7 @@ stage('a Mac without Docker is replaced by the command that drift prints, and re
     await newUser.origin.repository.setBranch('main', (await propose({})).headSha);
   };
   const operator: Operator = { fleet, run, tip, edit };
-  // The fourth Mac has been an agent before, so only its fence can record which container has the current volumes.
+  // The fourth Mac has been an agent before, so both of its containers have volumes, and the server's are current.
   const mac = fleet.machine(THIRD_SERVER);
   if (isFullSuite) await writeVolume(mac, 'server', 'rows');
   await replaceDeadServer(operator, THIRD_SERVER, 'mini-2', BROKEN_DOCKER);
@@ -269,7 +285,7 @@ stage('once that Mac is back, the apply removes the override and recreates nothi
 
 stage('a playbook run for one host then recreates only that node, without the override', async () => {
   const before = await nodeInstances();
-  await runCollectionPlaybook(fleet, join(user.repository, INVENTORY), ['mini-3']);
+  await runCollectionPlaybook(fleet, join(user.repository, INVENTORY), ['mini-3'], [SHORT_WINDOW]);
   await expectRestarts(before, ['mini-3']);
   expect(await overrideEntries(fleet.machine('mini-3'))).toEqual([]);
 });

@@ -4,6 +4,7 @@ import type { Connector } from '#adapters/hosts/ssh/connection.js';
 import type { HostAction } from '#core/operations/step.js';
 import { createFleet, type Fleet, type FleetOptions } from '../test-fleet/fleet.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
+import { volumePath } from '../test-fleet/tools/collection-project.js';
 import { DOMAIN, file } from '../test-fleet/tools/tool.js';
 import { ComposeHost } from './compose-host.js';
 import { connectorFor } from './connect.js';
@@ -204,7 +205,7 @@ describe('the collection', () => {
     });
 
     stage('reports an entrypoint that ignores the role file', async () => {
-      await host.shell(`echo 'exec k3s "$1"' >k3s/node-entrypoint.sh`);
+      await host.shell(`echo 'exec k3s "$1"' >${volumePath('node-files')}/node-entrypoint.sh`);
       const { obstacle } = await host.observe();
       expect(obstacle).toContain('Update the collection exadev.github_runner');
       expect(await host.try({ action: 'install-guards' })).toBe(obstacle);

@@ -4,6 +4,7 @@ import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent, scheduleEven
 import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
+import { expectToIdle } from './host-state.js';
 import { expectInService } from './in-service.js';
 import { inMacTerminal } from './mac-login.js';
 import { describeRun, expectResult, stepsOf } from './scenario.js';
@@ -23,8 +24,10 @@ export interface Death {
   repair(fleet: Fleet, name: string): Promise<unknown>;
   /** What the nightly check has to name. */
   readonly cause: string;
-  /** The fence is written although the host is dead. */
-  readonly isFenced?: boolean;
+  /** What the report of the replacement has to say about the dead host. */
+  readonly caveat?: RegExp;
+  /** Asserts what keeps k3s from starting on the repaired host before the next apply. */
+  expectHeld?(fleet: Fleet, name: string): Promise<void>;
 }
 
 export const POWER_LOSS: Death = {
@@ -59,7 +62,9 @@ export const BROKEN_DOCKER: Death = {
     await inMacTerminal(fleet, name, 'colima start');
   },
   cause: 'The Docker engine on',
-  isFenced: true,
+  // The role directory is a volume, which cannot be written without the engine.
+  caveat: /(not|cannot) (be )?fence/,
+  expectHeld: (fleet, name) => expectToIdle(fleet.machine(name), 'server', 'etcd tombstone'),
 };
 
 /** Lets a server die, and does only what the nightly check prints. `witness` is a server that stays. */
@@ -96,7 +101,8 @@ export async function replaceDeadServer(operator: Operator, dead: string, witnes
     stepsOf(result).filter((step) => /^(drain|remove-member|await-voter)/.test(step));
   expect.soft(outline(applied)).toEqual(outline(planned));
   expect.soft(outline(applied).slice(0, 2)).toEqual([`drain ${promoted}`, `remove-member ${host}`]);
-  expect.soft(stepsOf(applied).some((step) => step.startsWith(`write-role ${host}`))).toBe(death.isFenced === true);
+  expect.soft(stepsOf(applied).some((step) => step.startsWith(`write-role ${host}`))).toBe(false);
+  if (death.caveat) expect.soft(unwrapped(applied.log)).toMatch(death.caveat);
   for (const name of [...survivors, replacement])
     expect(await fleet.voters(name)).toEqual([...survivors, replacement].sort());
   expectResult(await run(scheduleEvent(headSha)), 'unchanged');
@@ -108,6 +114,8 @@ export async function returnDeadServer({ fleet, run, tip }: Operator, dead: stri
   await death.repair(fleet, dead);
   const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
   await fleet.until(`${dead} has booted`, async () => (await machine.try(isUp)).code === 0);
+  await death.expectHeld?.(fleet, dead);
+  expect(await fleet.voters(witness)).toEqual(voters);
   const applied = await run(plainEvent('workflow_dispatch', await tip()), { mode: 'apply' });
   expectResult(applied, 'applied');
   await expectInService(fleet, dead, witness);

@@ -5,12 +5,48 @@ import { until } from '../helpers/command.js';
 import { type Fleet, isNative, type Roles, type ToolName } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';
 import { CONTAINERS, DIRECTORY } from '../test-fleet/tools/collection-compose.js';
+import { volumePath } from '../test-fleet/tools/collection-project.js';
 import type { Role } from '../test-fleet/tools/tool.js';
 
 // Reads the state of a host without any of fleet-role's code.
 
 export const OVERRIDE = `${DIRECTORY}/docker-compose.fleet-role.yml`;
 export { CONTAINERS };
+/** The role directory of the collection's release 2, and of `examples/node`. */
+export const HOST_ROLE_DIRECTORY = `${DIRECTORY}/fleet-role.d`;
+const ROLE_VOLUME = volumePath('fleet-role');
+
+/** Where root finds the role directory of a Compose host, even while Docker is stopped. It follows the host's layout. */
+export async function roleDirectory(machine: Machine): Promise<string> {
+  const base = await machine.read(`${DIRECTORY}/docker-compose.yml`);
+  return base?.includes('node-files') ? ROLE_VOLUME : HOST_ROLE_DIRECTORY;
+}
+
+/** The trimmed contents of a file in that directory, or null. */
+export async function readRoleFile(machine: Machine, name: string): Promise<string | null> {
+  return (await machine.read(`${await roleDirectory(machine)}/${name}`))?.trim() ?? null;
+}
+
+/** The names of the Compose services that have a running container, sorted. */
+export async function runningServices(machine: Machine): Promise<readonly string[]> {
+  const names = await machine.run(`docker ps --format '{{.Label "com.docker.compose.service"}}'`);
+  return names.split('\n').filter(Boolean).sort();
+}
+
+/** The arguments with which k3s last started in this role's container. Only the stand-in logs them. */
+export async function lastArguments(machine: Machine, role: Role): Promise<string> {
+  return machine.run(`docker logs ${CONTAINERS[role]} 2>&1 | grep 'starts: ${role}' | tail -n 1`);
+}
+
+/** Waits until the entrypoint of this role's container idles for this reason, and asserts that no k3s runs there. */
+export async function expectToIdle(machine: Machine, role: Role, reason: string): Promise<void> {
+  const container = CONTAINERS[role];
+  const lastStart = `docker logs --since $(docker inspect --format '{{.State.StartedAt}}' ${container}) ${container}`;
+  const log = () => machine.run(`sleep 1; ${lastStart} 2>&1`);
+  await until(`${container} idles on ${machine.name}`, async () => (await log()).includes('blocked:'), 180_000);
+  expect(await log()).toContain(`blocked: ${reason}`);
+  expect(await machine.run(`docker top ${container}`)).not.toContain(`k3s ${role}`);
+}
 
 interface ComposeService {
   readonly environment: Readonly<Record<string, string>>;
@@ -53,7 +89,7 @@ export async function restartedSince(
 
 /** Per host, the files in the directories that fleet-role writes to, with their modification times. */
 export function fileTimes(fleet: Fleet): Promise<readonly string[]> {
-  const roots = `${DIRECTORY} /etc/github-runner /etc/rancher /etc/systemd/system /var/lib/rancher/k3s/fleet-role`;
+  const roots = `${DIRECTORY} ${ROLE_VOLUME} /etc/github-runner /etc/rancher /etc/systemd/system /var/lib/rancher/k3s/fleet-role`;
   const script = `find ${roots} ! -type d -printf '%p %T@\\n' 2>/dev/null | sort | grep .`;
   return Promise.all([...fleet.machines.values()].map((machine) => machine.run(script)));
 }
@@ -75,8 +111,9 @@ export async function readableTokens(fleet: Fleet, time: number): Promise<readon
 
 /** The contents of the host's role file, or null. */
 export async function roleFile(machine: Machine, tool: ToolName): Promise<string | null> {
-  const native = tool === 'collection-native' ? '/var/lib/rancher/k3s/fleet-role' : '/etc/github-runner/role';
-  return (await machine.read(isNative(tool) ? native : `${DIRECTORY}/fleet-role.d/role`))?.trim() ?? null;
+  if (!isNative(tool)) return readRoleFile(machine, 'role');
+  const path = tool === 'collection-native' ? '/var/lib/rancher/k3s/fleet-role' : '/etc/github-runner/role';
+  return (await machine.read(path))?.trim() ?? null;
 }
 
 /** The join URLs that the host's k3s is configured with for this role. */
@@ -89,7 +126,7 @@ export async function joinUrls(machine: Machine, tool: ToolName, role: Role): Pr
   }
   const { environment } = (await composeServices(machine))[role];
   const readsFile = role === 'server' || tool === 'example';
-  const fromFile = readsFile ? (await machine.read(`${DIRECTORY}/fleet-role.d/join-url`))?.trim() : '';
+  const fromFile = readsFile ? await readRoleFile(machine, 'join-url') : '';
   const url = fromFile || environment[role === 'server' ? 'K3S_JOIN_SERVER_URL' : 'K3S_URL'];
   return url ? [url] : [];
 }
@@ -112,7 +149,8 @@ export async function expectAsProvisioned(
     const files = withoutUnitTokens(all);
     const path = `${DIRECTORY}/.env`;
     if (!(path in files)) return files;
-    const lines = String(files[path]).split('\n');
+    // Compose ignores the order of the variables.
+    const lines = String(files[path]).split('\n').sort();
     return { ...files, [path]: lines.filter((line) => !ignored.some((each) => line.startsWith(`${each}=`))) };
   };
   const { found, wanted } = await fleet.files(name, roles);
@@ -134,7 +172,8 @@ export async function expectOverride(machine: Machine): Promise<void> {
     Object.values(await composeServices(machine, flags)).map(({ volumes }) =>
       volumes.filter(({ target }) => target === '/etc/github-runner'),
     );
-  const mount = { source: `${DIRECTORY}/fleet-role.d`, read_only: true };
+  const source = (await roleDirectory(machine)) === ROLE_VOLUME ? 'fleet-role' : HOST_ROLE_DIRECTORY;
+  const mount = { source, read_only: true };
   expect(await overrideEntries(machine), machine.name).toHaveLength(1);
   expect(await mounts(), machine.name).toMatchObject([[mount], [mount]]);
   expect(await mounts('--file docker-compose.yml'), machine.name).toEqual([[], []]);

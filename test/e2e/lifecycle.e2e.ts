@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { MERGE_METHODS } from '../helpers/merges.js';
+import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import { type Cost, withCost } from '../test-fleet/cost.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
 import { k3sSource } from '../test-fleet/programs.js';
@@ -20,14 +21,17 @@ import {
   OVERRIDE,
   overrideEntries,
   readableTokens,
+  roleDirectory,
   roleFile,
   runInNode,
+  runningServices,
 } from './host-state.js';
-import { leftoverKeys } from './leftover-keys.js';
+import { ADMIN_KUBECONFIGS, leftoverKeys } from './leftover-keys.js';
 import { killDuringCopy, readVolume, writeVolume } from './local-volumes.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectMergesToMatchChecks, REVIEWED } from './merges.js';
 import { rerunLimits } from './playbook-advice.js';
+import { announcedRestarts, expectQuietPlaybook } from './playbook-run.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 import { expectSettingToArrive } from './setting-edit.js';
 
@@ -63,6 +67,7 @@ let managed: ManagedFleet;
 let fleet: Fleet;
 let move: ActionResult;
 let moveCost: Cost;
+let turningOff: ActionResult;
 let adoptionRecord: unknown;
 /** When the provisioning tool last wrote its files. */
 let provisionedAt: number;
@@ -138,6 +143,12 @@ stage('turning the controller on adopts the running cluster', async () => {
   adoptionRecord = (await fleet.get<{ data: unknown }>(`/api/v1/namespaces/kube-system/configmaps/${RECORD}`))?.data;
   expect(JSON.stringify(adoptionRecord)).toContain(await managed.git('rev-parse', 'HEAD'));
 });
+
+if (buildsImages) {
+  stage("the playbook keeps the adoption's files and restarts nothing", () =>
+    expectQuietPlaybook(fleet, managed.inventory),
+  );
+}
 
 if (coversEveryOperation) {
   stage('status reports a healthy cluster whose agents could be promoted', async () => {
@@ -224,6 +235,15 @@ async function watchRemoval(): Promise<string> {
   return (await fleet.machine('mini-1').try(script, '', 1_200_000)).stdout;
 }
 
+/** The killed run has fenced the standby. The playbook would take an empty role file there for none, and start k3s. */
+async function expectFenceToSurvivePlaybook(name: string): Promise<void> {
+  const machine = fleet.machine(name);
+  expect(await roleFile(machine, tool)).toBe('fenced');
+  await expect(runCollectionPlaybook(fleet, managed.inventory, [name])).rejects.toThrow('unknown role "fenced"');
+  expect(await roleFile(machine, tool)).toBe('fenced');
+  expect((await runningServices(machine)).filter((service) => /^k3s(-agent)?$/.test(service))).toEqual([]);
+}
+
 stage(
   `a push moves the first server${workloads ? ', waits for its runner and moves its Deployment' : ''}`,
   async () => {
@@ -238,7 +258,10 @@ stage(
     const after = await managed.git('rev-parse', 'HEAD');
     const head = await managed.git('rev-parse', 'move');
     managed.github.pulls.push({ number: 7, base: 'main', head, mergeCommit: after });
-    if (hasVolumes) await killDuringCopy(managed, 'mini-4', head);
+    if (hasVolumes) {
+      await killDuringCopy(managed, 'mini-4', head);
+      await expectFenceToSurvivePlaybook('mini-4');
+    }
     const removal = outlivesRemoval ? watchRemoval() : null;
     [move, moveCost] = await withCost(fleet, async () => {
       const running = managed.run(pushEvent({ before, after }), { inputs: REVIEWED });
@@ -257,6 +280,18 @@ stage(
     expect([await nodePassword('mini-1', 'agent'), await nodePassword('mini-4', 'server')]).toEqual(passwords);
   },
 );
+
+if (buildsImages) {
+  stage("the server's other services have moved with it, and the report leaves nothing to a person", async () => {
+    // The playbook starts and removes the actuator, which is in none of the project's Compose files.
+    const servicesOn = async (name: string) =>
+      (await runningServices(fleet.machine(name))).filter((service) => service !== 'role-actuator');
+    expect.soft(await servicesOn('mini-4')).toEqual(['docker-prune', 'k3s', 'kubeconfig-mirror']);
+    expect.soft(await servicesOn('mini-1')).toEqual(['docker-prune', 'k3s-agent']);
+    expect.soft(await fleet.machine('mini-4').read(`${DIRECTORY}/kubeconfig/kubeconfig.yaml`)).toMatch(/server/);
+    expect.soft(move.outputs.plan).not.toMatch(/role-flags|missing-services/);
+  });
+}
 
 // Real k3s does not count its kubectl, and takes more rounds of every wait.
 if (!k3sSource(!isNative(tool)).isReal && (tool === 'k3s-ansible' || tool === 'collection-mac')) {
@@ -321,7 +356,8 @@ if (isCollection && isFullSuite) {
       await fleet.kubectl(`patch configmap ${RECORD} --namespace=kube-system --patch='${patch}'`, WITNESS),
     ).not.toBeNull();
     // That controller would not have updated the role that fleet-role applied to the standby.
-    for (const name of eligible) await fleet.machine(name).run(`echo agent >${DIRECTORY}/fleet-role.d/applied-role`);
+    for (const machine of eligible.map((name) => fleet.machine(name)))
+      await machine.run(`echo agent >${await roleDirectory(machine)}/applied-role`);
     const swapped = Object.keys(MOVED);
     for (const name of swapped) await managed.setHostVariables(name, { github_runner_cluster_voter_eligible: true });
     const before = await instances(fleet, tool);
@@ -349,6 +385,7 @@ if (coversEveryOperation) {
     };
     const found = await scan();
     for (const name of [/server-ca\.key/, /snap\/db/, /\.yaml/]) expect(found).toMatch(name);
+    if (buildsImages) expect(found.split('\n')).toEqual(expect.arrayContaining(ADMIN_KUBECONFIGS));
     const [{ remedy }] = await warnings();
     expect(remedy.actions).toEqual([{ kind: 'purge-keys', host: fleet.calls('mini-1') }]);
     const inputs = { mode: 'purge-keys', host: fleet.calls('mini-1') };
@@ -378,6 +415,17 @@ stage('the files are as the provisioning tool would leave them', async () => {
     await expectAsProvisioned(fleet, name, MOVED, name in MOVED ? unused : deferred);
   }
 });
+
+/** The hosts on which a playbook run must restart nothing. Without a rollout, the move has announced the others. */
+const settledHosts = (): readonly string[] =>
+  coversEveryOperation ? HOSTS : HOSTS.filter((name) => !announcedRestarts(move).includes(name));
+
+if (buildsImages) {
+  stage('the playbook restarts no node that the move has not announced', async () => {
+    expect(settledHosts()).toEqual(expect.arrayContaining(Object.keys(MOVED)));
+    await expectQuietPlaybook(fleet, managed.inventory, settledHosts());
+  });
+}
 
 if (coversEveryOperation) {
   stage("the provisioning tool's next run causes no drift", async () => {
@@ -422,6 +470,12 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
   expect(await cordoned()).toEqual([]);
 });
 
+if (buildsImages) {
+  stage('the playbook does not restart the rejoined server', () =>
+    expectQuietPlaybook(fleet, managed.inventory, ['mini-2']),
+  );
+}
+
 stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {
   const before = await instances(fleet, tool);
   const kept = isCollection ? ['mini-2', 'mini-3', ...eligible] : [];
@@ -430,8 +484,8 @@ stage("turning the controller off removes fleet-role's files and restarts nothin
     await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
   }
   await managed.setController(false);
-  const run = await push(MOVED);
-  expectResult(run, 'applied');
+  turningOff = await push(MOVED);
+  expectResult(turningOff, 'applied');
   expect(await instances(fleet, tool)).toEqual(before);
   expect(await configMaps()).not.toContain('fleet-role');
 
@@ -446,6 +500,7 @@ stage("turning the controller off removes fleet-role's files and restarts nothin
       expect.soft(left.stdout, name).toBe('');
       continue;
     }
+    if (buildsImages && !keeps) expect.soft(await machine.run(`ls -A ${await roleDirectory(machine)}`), name).toBe('');
     expect.soft(await overrideEntries(machine), name).toHaveLength(keeps ? 1 : 0);
     expect.soft((await machine.read(OVERRIDE)) !== null, `${name} has the override`).toBe(keeps);
     expect.soft((await composeServices(machine))[role], name).toMatchObject({ network_mode: 'host' });
@@ -459,6 +514,17 @@ stage('the next run reports no change', async () => {
   expect(run.outputs.changed).toBe('false');
   expect(await fileTimes(fleet)).toEqual(before);
 });
+
+if (buildsImages) {
+  stage('the playbook then recreates an agent as announced, and leaves the standby running', async () => {
+    const announced = announcedRestarts(turningOff);
+    expect.soft(announced).toEqual(expect.arrayContaining(HOSTS.filter((name) => !eligible.includes(name))));
+    if (eligible.length > 0) await expectQuietPlaybook(fleet, managed.inventory, eligible);
+    await runCollectionPlaybook(fleet, managed.inventory, ['mini-5']);
+    expect(await overrideEntries(fleet.machine('mini-5'))).toEqual([]);
+    await runInNode(fleet.machine('mini-5'), tool, 'agent', '[ ! -e /etc/github-runner ]');
+  });
+}
 
 if (!isNative(tool) && isFullSuite) {
   stage('turning the controller on again lists an override that mounts the role directory read-only', async () => {

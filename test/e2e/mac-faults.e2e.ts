@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { split } from 'shlex';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { FixCommand } from '#core/operations/remedy.js';
@@ -8,13 +9,15 @@ import { unwrapped, Workstation } from '../helpers/workstation.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
-import { composeEnv, instances, restartedSince, roleFile } from './host-state.js';
+import { CONTAINERS, composeEnv, expectToIdle, instances, restartedSince, roleFile } from './host-state.js';
 import { expectInService } from './in-service.js';
 import { readVolume, writeVolume } from './local-volumes.js';
 import { inMacTerminal, onMac } from './mac-login.js';
+import { expectQuietPlaybook } from './playbook-run.js';
 import { stages } from './scenario.js';
 
-// The everyday faults of a Mac, each repaired by doing only what status prints. Then a rollback, a restart and a drain.
+// The everyday faults of a Mac, each repaired by doing only what status prints. Then a rollback, a restart, a drain
+// and a removal.
 
 const TOOL = 'collection-mac';
 const MAC = 'mini-1';
@@ -146,7 +149,7 @@ stage('a move whose new server cannot start is rolled back, and the commit can b
   const [before, env, containers] = [await state(), await composeEnv(agent), await instances(fleet, TOOL)];
 
   // Docker creates this container but cannot start it. A server that starts and exits would take `step-timeout` to fail.
-  await agent.run(`sed -i '/node, server/s,/bin/sh,/missing/sh,' ${DIRECTORY}/docker-compose.yml`);
+  await agent.run(`sed -i '/node-entrypoint.sh, server/s,/bin/sh,/missing/sh,' ${DIRECTORY}/docker-compose.yml`);
   await user.commit({ 'inventory.yml': fleet.inventory({ [MAC]: 'agent', [AGENT]: 'server' }) });
   const { code, stdout, stderr } = await user.run(['apply', '--yes']);
   const output = unwrapped(stderr + stdout);
@@ -193,3 +196,14 @@ if (isFullSuite) {
     expect(await fleet.voters()).toEqual(SERVERS);
   });
 }
+
+stage('a removed agent idles when its container is started by hand, and the playbook restarts no server', async () => {
+  const agent = fleet.machine(AGENT);
+  await user.commit({ 'inventory.yml': fleet.inventory({ [AGENT]: 'gone' }) });
+  await follow({ host: null, command: 'fleet-role apply' });
+  await inMacTerminal(fleet, AGENT, `docker start ${CONTAINERS.agent}`);
+  await expectToIdle(agent, 'agent', 'role mismatch');
+  await expectQuietPlaybook(fleet, join(user.repository, 'inventory.yml'), SERVERS);
+  expect(await fleet.kubectl('get nodes --output=name')).not.toContain(AGENT);
+  expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+});

@@ -4,6 +4,7 @@ import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { DIRECTORY, publishBaseImage, publishBaseImageWith } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
+import { volumePath } from '../test-fleet/tools/collection-project.js';
 import { PODS, singlePod } from '../test-fleet/workloads.js';
 import { nodeStates, whileWriting } from './api-writer.js';
 import { instances, restartedSince, runInNode } from './host-state.js';
@@ -30,7 +31,7 @@ const onEachHost = (fleet: Fleet, script: string): Promise<readonly string[]> =>
 const readProjects = (fleet: Fleet): Promise<readonly string[]> =>
   onEachHost(
     fleet,
-    `find ${DIRECTORY} -type f ! -path '*/kubeconfig/*' -printf '%m %u:%g ' -exec cksum {} ';' | sort
+    `find ${DIRECTORY} ${volumePath('fleet-role')} -type f ! -path '*/kubeconfig/*' -printf '%m %u:%g ' -exec cksum {} ';' | sort
     docker image ls --format '{{.Repository}} {{.ID}}' 'github-runner-*' | sort`,
   );
 

@@ -8,7 +8,11 @@ import { onTestFinished } from 'vitest';
 import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 
-const OPTIONS = { inventory: { type: 'string', short: 'i' }, limit: { type: 'string' } } as const;
+const OPTIONS = {
+  inventory: { type: 'string', short: 'i' },
+  limit: { type: 'string' },
+  'extra-vars': { type: 'string', short: 'e', multiple: true },
+} as const;
 
 /** Returns a script that stands in for `ansible-playbook`. It has this test run the collection's stand-in. */
 export async function collectionProgram(fleet: Fleet): Promise<string> {
@@ -16,7 +20,8 @@ export async function collectionProgram(fleet: Fleet): Promise<string> {
     try {
       const [directory, ...args] = (await text(request)).trimEnd().split('\n');
       const { values } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
-      await runCollectionPlaybook(fleet, resolve(directory, values.inventory ?? ''), values.limit?.split(','));
+      const inventory = resolve(directory, values.inventory ?? '');
+      await runCollectionPlaybook(fleet, inventory, values.limit?.split(','), values['extra-vars']);
       response.end();
     } catch (error) {
       response.writeHead(500).end(String(error));

@@ -5,8 +5,17 @@ import { unwrapped, Workstation } from '../helpers/workstation.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { DOMAIN } from '../test-fleet/tools/tool.js';
-import { CONTAINERS, expectAsProvisioned, fileTimes, joinUrls, roleFile, runInNode } from './host-state.js';
+import {
+  CONTAINERS,
+  expectAsProvisioned,
+  fileTimes,
+  joinUrls,
+  roleDirectory,
+  roleFile,
+  runInNode,
+} from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
+import { announcedRestarts, expectQuietPlaybook } from './playbook-run.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 
 // One fleet loses two of its three servers. The full suite does so twice, and restores a snapshot the second time.
@@ -224,6 +233,15 @@ stage('the next apply rejoins the old servers', async () => {
   await expectOneCluster();
 });
 
+if (!isNative(tool)) {
+  stage("the playbook keeps the recovery's record, and restarts no node unannounced", async () => {
+    const run = await managed.dispatch({});
+    expectResult(run, 'unchanged');
+    const hosts = [...fleet.machines.keys()].filter((name) => !announcedRestarts(run).includes(name));
+    await expectQuietPlaybook(fleet, managed.inventory, hosts);
+  });
+}
+
 if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool)) {
   let snapshot: string;
 
@@ -242,7 +260,7 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
     // A directory in place of the temporary file makes the step after the restore fail.
     const unwritable = isNative(tool)
       ? '/etc/github-runner/recovered.fleet-role'
-      : '/home/fleet/.github-runner/fleet-role.d/.recovered.new';
+      : `${await roleDirectory(machine)}/.recovered.new`;
     await machine.run(`mkdir ${unwritable}`);
     const failed = await recover({ snapshot });
     await machine.run(`rm -r ${unwritable}`);

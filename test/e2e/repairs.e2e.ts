@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
+import { volumePath } from '../test-fleet/tools/collection-project.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 
@@ -15,7 +16,7 @@ const isSystemd = isNative(tool);
 const stage = stages();
 const UNITS = '/etc/systemd/system';
 const SETTINGS = isSystemd ? '/etc/rancher/k3s/config.yaml' : `${DIRECTORY}/.env`;
-const URL_FILES = `$(ls ${SETTINGS} ${UNITS}/k3s-agent.service ${DIRECTORY}/fleet-role.d/join-url 2>/dev/null)`;
+const URL_FILES = `$(ls ${SETTINGS} ${UNITS}/k3s-agent.service ${volumePath('fleet-role')}/join-url 2>/dev/null)`;
 const URL_PATTERN = 'https://[a-z0-9.-]*:6443';
 const JOINING = ['mini-2', 'mini-3', 'mini-4'];
 const UNDECLARED = { api_endpoint: null };
@@ -124,7 +125,7 @@ if (inject('isFullSuite')) {
 }
 
 const FAULT = `${UNITS}/k3s-agent.service.d/fault.conf`;
-const ENTRYPOINT = `${DIRECTORY}/k3s/node-entrypoint.sh`;
+const ENTRYPOINT = `${volumePath('node-files')}/node-entrypoint.sh`;
 /** The second unit keeps the agent's unit loaded, and with it the restart count. */
 const BREAK_AGENT = isSystemd
   ? `mkdir -p $(dirname ${FAULT}) && printf '[Service]\\nExecStartPre=/usr/bin/test -e /run/repaired\\n' >${FAULT} &&

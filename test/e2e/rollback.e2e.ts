@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, inject, vi } from 'vitest';
 import type { Step } from '#core/operations/step.js';
 import { runHere } from '../helpers/run-here.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
+import { roleDirectory } from './host-state.js';
 import { expectInService } from './in-service.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectResult, SERVER_START, stages } from './scenario.js';
@@ -101,7 +102,8 @@ if (isNative(tool)) {
 for (const step of inject('isFullSuite') ? ['await-voter', 'settle', 'write-identity', 'uncordon'] : []) {
   stage(`a failure at ${step} leaves a working node, and the commit can be reverted`, async () => {
     // An identity from an earlier promotion would make its step unnecessary.
-    await fleet.machine('mini-3').run('rm -f /home/fleet/.github-runner/fleet-role.d/cluster');
+    const machine = fleet.machine('mini-3');
+    await machine.run(`rm -f ${await roleDirectory(machine)}/cluster`);
     await failAt(step);
     await expectInService(fleet, 'mini-3');
     expect(await managed.apply()).toMatch(/exit 0$/);

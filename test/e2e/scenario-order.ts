@@ -25,6 +25,7 @@ const WAITING: Readonly<Record<string, number>> = {
 const CPU_BOUND: Readonly<Record<string, number>> = {
   'collection-mixed': 1377,
   'lifecycle collection-mac': 880,
+  'collection-update': 700,
   'mac-faults': 410,
   compose: 356,
   'init-github': 260,

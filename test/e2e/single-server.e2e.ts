@@ -12,6 +12,7 @@ import { nodeStates } from './api-writer.js';
 import { instances, runInNode, untilScriptsEnd } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { REVIEWED } from './merges.js';
+import { expectQuietPlaybook } from './playbook-run.js';
 import { expectResult, stages } from './scenario.js';
 import { expectMergeToBackUp, expectWayBack, readRestoreCommands, skipWaits } from './sqlite-backup.js';
 import { expectCrashToBeRolledBack, expectHealthy, expectRevertToEndOutage } from './version-merges.js';
@@ -19,6 +20,11 @@ import { expectCrashToBeRolledBack, expectHealthy, expectRevertToEndOutage } fro
 const tool = 'collection-mac';
 
 const EXIT_RECORD = '/var/lib/rancher/k3s/exited';
+
+/** The switch as `init` writes it, with which the playbook keeps the override. */
+const ENABLED = `fleet_role_enabled: true
+github_runner_cluster_compose_files: "{{ ['docker-compose.fleet-role.yml'] if fleet_role_enabled | default(false) | bool else [] }}"
+`;
 
 const DATASTORES = [
   ['sqlite', 'state.db'],
@@ -38,6 +44,7 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     const env = { K3S_DATASTORE: datastore };
     // Without its controller the collection lists no override, so only a new container has active guards.
     managed = await ManagedFleet.start({ tool, servers: 1, agents: 0, env, hasController: false });
+    await managed.addFile('inventory/group_vars/all.yml', ENABLED);
   });
   afterAll(() => managed?.close());
   const readNode = () => managed.fleet.get('/api/v1/nodes/mini-1');
@@ -63,6 +70,7 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     expect(await fleet.ready()).toEqual(['mini-1']);
 
     expectResult(await managed.dispatch({}, rollout), 'unchanged');
+    await expectQuietPlaybook(fleet, managed.inventory);
     expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
   });
 
@@ -134,6 +142,7 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     const subject = { managed, inputs: {}, declare };
     const backup = await expectMergeToBackUp(subject, next);
     expect(await runInNode(machine, tool, 'server', `cat ${EXIT_RECORD}`)).toBe('exit\n');
+    await expectQuietPlaybook(fleet, managed.inventory);
     expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 
     const { restore, start } = readRestoreCommands('compose', backup);

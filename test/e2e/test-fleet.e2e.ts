@@ -9,6 +9,7 @@ import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { file } from '../test-fleet/tools/tool.js';
 import { ComposeHost } from './compose-host.js';
 import { connectorFor } from './connect.js';
+import { roleDirectory } from './host-state.js';
 
 // Tests of the test fleet itself: its machines must behave like hosts, and the stand-in like k3s.
 
@@ -223,6 +224,12 @@ it('has macOS-like hosts that build their own images and honour the regrading le
     stdout: '/bin/zsh 4.4\ncolima\n/opt/homebrew/bin/docker\ngithub-runner_k3s-data\n',
   });
   expect(await rejectedOptions(fleet.machines.values())).toEqual(['sed: illegal option -i']);
+
+  // The playbook takes an empty role file on an eligible host for none, and deletes the directory of release 2.
+  const roles = await roleDirectory(standby.machine);
+  await standby.shell(`: >${roles}/role && mkdir fleet-role.d && cd fleet-role.d && echo url | tee join-url >cluster`);
+  await fleet.provision('mini-2', {});
+  expect(await standby.shell(`[ ! -e fleet-role.d ] && cd ${roles} && grep '' *`)).toBe('join-url:url\nrole:agent\n');
 
   expect(await standby.shell('docker images --quiet github-runner-k3s')).toBe('');
   const build = `cd ${DIRECTORY} && K3S_VERSION=v1.35.0-k3s1 docker compose build k3s`;

@@ -417,7 +417,9 @@ export class Simulation implements Backend {
           return this.#hooks.verifyLock?.(this.log, options) ?? OK;
         };
         const release = async () => (this.state.former?.length === resets ? OK : failed('the Lease is gone'));
-        return { kind: 'held', lock: { verify, release, confirmAfterSleep: async () => OK } };
+        const succeed = async () => OK;
+        const lock = { verify, release, confirmAfterSleep: succeed, lend: succeed, reclaim: async () => null };
+        return { kind: 'held', lock };
       },
       lockState: async (through) =>
         through.length > 0

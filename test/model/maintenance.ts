@@ -22,6 +22,7 @@ const APPLIED = { commit: 'a'.repeat(40), repository: 'fleet' };
 
 /** The operator's command. It exits 0 unless it returns a failure. */
 export type Command = (simulation: Simulation, request: CommandRequest) => StepResult | undefined;
+export type SlowCommand = (...args: Parameters<Command>) => Promise<ReturnType<Command>>;
 
 export const playbook: Command = (simulation, { host: { name, role }, version }) => {
   const k3s = k3sOf(machineOf(simulation.state, name));
@@ -36,10 +37,12 @@ export function withVersions(state: State, version = OLD): State {
 }
 
 export interface Invocation extends Hooks, Partial<Pick<MaintenanceRequest, 'host' | 'abandons' | 'allowsUnchanged'>> {
-  readonly command?: Command;
+  readonly command?: Command | SlowCommand;
   /** The restarted node is not expected to be cordoned. */
   readonly isUndrained?: boolean;
   readonly intent?: Partial<Intent>;
+  /** Replaces the model's lock. */
+  readonly lock?: (signal: AbortSignal) => Pick<Clients['cluster'], 'acquire' | 'lockLoss'>;
   /** The run dies just before this step or write of its record, counted from 0, or once the function returns true. */
   readonly killedAt?: number | ((state: State) => boolean);
 }
@@ -102,13 +105,14 @@ export class MaintainedFleet {
       ...base,
       cluster: {
         ...base.cluster,
+        ...invocation.lock?.(kill.signal),
         recordMaintenance: async (...args) => (isDead() ? failed('killed') : base.cluster.recordMaintenance(...args)),
       },
       async runCommand(request) {
         if (isDead()) return failed('killed');
         expectSafeRestart(simulation.state, request.host.name);
         simulation.log.push(`run-command ${request.host.name}`);
-        return command?.(simulation, request) ?? OK;
+        return (await command?.(simulation, request)) ?? OK;
       },
     };
     const settings = {

@@ -36,12 +36,17 @@ export interface ClusterLock {
   verify(nodes?: readonly string[], options?: { readonly trustsRenewal: boolean }): Promise<StepResult>;
   /** If this machine has slept since the last renewal, makes one attempt to renew the lock. Otherwise it succeeds. */
   confirmAfterSleep(): Promise<StepResult>;
+  /** Releases the collection's Lease. Until `reclaim` succeeds, the lock consists of fleet-role's own Lease alone. */
+  lend(): Promise<StepResult>;
+  /** Acquires the collection's Lease again. Without `waits`, it makes one attempt, even in a cancelled run. */
+  reclaim(options: { readonly waits: boolean }): Promise<NotAcquired | null>;
   /** Also succeeds if the lock was already lost. After a failure, the lock expires within a minute. */
   release(): Promise<StepResult>;
 }
 
-export type AcquireResult =
-  | { readonly kind: 'held'; readonly lock: ClusterLock }
+export type AcquireResult = { readonly kind: 'held'; readonly lock: ClusterLock } | NotAcquired;
+
+type NotAcquired =
   /** The lock has another holder, which the message names. */
   | { readonly kind: 'busy'; readonly message: string }
   /** The Lease could not be read or written. */
@@ -71,13 +76,26 @@ const LOST_SECONDS = 300;
 /** Clock skew cannot explain a Lease that expired this long ago, so it is watched for `LEASE_SECONDS` at most. */
 const ABANDONED_SECONDS = 24 * 3600;
 
-/**
- * Acquires the cluster lock as soon as it is free or has gone unrenewed for a full Lease duration. Expiry is measured
- * by adding up this run's own waits, so clock skew and clock adjustments of up to a day have no effect.
- */
 export async function acquireLock(servers: Servers, options: LockOptions): Promise<AcquireResult> {
-  const { clock, sleep, signal } = options;
   const holder = `${options.run} ${randomUUID()}`;
+  const result = await take(servers, holder, { ...options, outageSeconds: API_OUTAGE_SECONDS });
+  if (result.kind !== 'taken') return result;
+  return { kind: 'held', lock: hold(servers, holder, result.leases, result.takenAt, options) };
+}
+
+type TakeResult =
+  { readonly kind: 'taken'; readonly leases: readonly LeaseVersion[]; readonly takenAt: Moment } | NotAcquired;
+
+/**
+ * Takes the Leases, or only the one named `only`, as soon as they are free or have gone unrenewed for a full duration.
+ * Expiry is measured by adding up this run's own waits, so clock skew and clock adjustments of up to a day have no effect.
+ */
+async function take(
+  servers: Servers,
+  holder: string,
+  options: LockOptions & { readonly outageSeconds: number; readonly only?: string },
+): Promise<TakeResult> {
+  const { clock, sleep, signal, only } = options;
   // By resourceVersion, which every renewal changes: how many seconds this run had waited when it first saw it.
   const firstSeen = new Map<string, number>();
   const isHeldAndUnexpired = (lease: Lease, waited: number): boolean => {
@@ -92,9 +110,9 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
   let failingSince: number | null = null;
 
   // Null asks for another attempt.
-  const tryToAcquire = async (attempt: number): Promise<AcquireResult | null> => {
+  const tryToAcquire = async (attempt: number): Promise<TakeResult | null> => {
     const waited = (attempt - 1) * LOCK_POLL_SECONDS;
-    const leases = await readLeases(servers);
+    const leases = await selectLeases(servers, only);
     if (signal.aborted) return { kind: 'cancelled' };
     let request = leases.kind === 'unknown' ? failed(leases.why) : OK;
     const current = valueOr(leases, []);
@@ -103,7 +121,8 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
     if (other !== undefined) {
       const owner = `${withoutUuid(other.holder)} (Lease kube-system/${other.name})`;
       if (waited >= options.lockTimeoutSeconds) {
-        const message = `The cluster is locked by ${owner}. This run waited ${formatMinutes(waited)}. Retry when the lock is released, or increase ${optionToChange('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
+        const wait = waited > 0 ? ` This run waited ${formatMinutes(waited)}.` : '';
+        const message = `The cluster is locked by ${owner}.${wait} Retry when the lock is released, or increase ${optionToChange('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
         return { kind: 'busy', message };
       }
       const report = `Waiting for ${owner} to release the lock.`;
@@ -111,17 +130,17 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
       lastReport = report;
     } else if (leases.kind === 'known') {
       const takenAt = readClocks(options);
+      if (current.length === 0) return { kind: 'taken', leases: [], takenAt };
       const written = await writeLeases(servers, leases.value, specHeldBy(holder, takenAt.wall));
       request = toStepResult(written);
-      const ours = written.kind === 'known' ? written.value : await readIfHeldBy(servers, holder);
-      if (ours !== null && !signal.aborted)
-        return { kind: 'held', lock: hold(servers, holder, ours, takenAt, options) };
+      const ours = written.kind === 'known' ? written.value : await readIfHeldBy(servers, holder, only);
+      if (ours !== null && !signal.aborted) return { kind: 'taken', leases: ours, takenAt };
       // The run was cancelled, or got only one of two Leases.
-      await release(servers, holder);
+      await release(servers, holder, only);
     }
     failingSince = request.ok ? null : (failingSince ?? waited);
-    if (!request.ok && failingSince !== null && waited - failingSince >= API_OUTAGE_SECONDS) {
-      const message = `Could not acquire the cluster lock (Lease kube-system/${OWN_LEASE}): ${request.reason}. Check that the Kubernetes API responds on at least one server, then retry.`;
+    if (!request.ok && failingSince !== null && waited - failingSince >= options.outageSeconds) {
+      const message = `Could not acquire the cluster lock (Lease kube-system/${only ?? OWN_LEASE}): ${request.reason}. Check that the Kubernetes API responds on at least one server, then retry.`;
       return { kind: 'no-lock', message };
     }
     return null;
@@ -129,9 +148,15 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
   return (await waitFor(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
 }
 
-/** A write can succeed even though its response is lost, so the Leases are read back. */
-async function readIfHeldBy(servers: Servers, holder: string): Promise<readonly Lease[] | null> {
+/** Reads the Lease named `only`, if it is in use. Without a name, reads all. */
+async function selectLeases(servers: Servers, only?: string): Promise<Known<readonly Lease[]>> {
   const leases = await readLeases(servers);
+  return leases.kind === 'known' && only ? known(leases.value.filter(({ name }) => name === only)) : leases;
+}
+
+/** A write can succeed even though its response is lost, so the Leases are read back. */
+async function readIfHeldBy(servers: Servers, holder: string, only?: string): Promise<readonly Lease[] | null> {
+  const leases = await selectLeases(servers, only);
   return leases.kind === 'known' && leases.value.every((lease) => lease.holder === holder) ? leases.value : null;
 }
 
@@ -163,6 +188,7 @@ function hold(
   let wantedNodes = '';
   let writtenNodes = '';
   const areNodesWritten = (): boolean => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
+  let isLent = false;
   let isReleased = false;
   let pendingCheck: Promise<boolean> | null = null;
   /** The Leases as this run last wrote them. Null after a write whose outcome is unknown. */
@@ -188,7 +214,7 @@ function hold(
   /** Whether this run holds the Leases, which are renewed if due. False if their state is unknown. */
   const checkAndRenew = async (): Promise<boolean> => {
     const now = readClocks(options);
-    const leases = await readLeases(servers);
+    const leases = await selectLeases(servers, isLent ? OWN_LEASE : undefined);
     // If the collection is installed during the run, its Lease becomes part of the lock.
     const added = valueOr(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
     const taken = valueOr(leases, []).find((lease) => lease !== added && lease.holder !== holder);
@@ -237,6 +263,29 @@ function hold(
       if (isReleased || !renewedAt.hasSleptSince() || (await confirm(renewOrCheck))) return OK;
       return failed(lostReason ?? 'The cluster lock could not be confirmed after this machine had slept.');
     },
+    async lend() {
+      // A renewal that is under way would write both Leases.
+      await pendingCheck;
+      isLent = true;
+      written = null;
+      const wasHeld = held.delete(COLLECTION_LEASE);
+      return wasHeld ? despiteOutage(options, () => release(servers, holder, COLLECTION_LEASE)) : OK;
+    },
+    async reclaim({ waits }) {
+      // The command may have restarted the only server, so the API gets as long as in `verify`.
+      const limits = waits
+        ? { outageSeconds: LOST_SECONDS }
+        : { outageSeconds: 0, lockTimeoutSeconds: 0, signal: new AbortController().signal };
+      const result = await take(servers, holder, { ...options, ...limits, only: COLLECTION_LEASE });
+      if (result.kind !== 'taken') return result;
+      // A renewal that is under way would leave only our own Lease in `written`.
+      await pendingCheck;
+      isLent = false;
+      written = null;
+      writtenNodes = '';
+      for (const { name } of result.leases) held.add(name);
+      return null;
+    },
     async release() {
       isReleased = true;
       clearInterval(timer);
@@ -247,8 +296,8 @@ function hold(
 }
 
 /** Frees those Leases that still name `holder`. */
-async function release(servers: Servers, holder: string): Promise<StepResult> {
-  const leases = await readLeases(servers);
+async function release(servers: Servers, holder: string, only?: string): Promise<StepResult> {
+  const leases = await selectLeases(servers, only);
   if (leases.kind === 'unknown') return failed(leases.why);
   const ours = leases.value.filter((lease) => lease.holder === holder);
   return ours.length === 0 ? OK : toStepResult(await writeLeases(servers, ours, { holderIdentity: null }));

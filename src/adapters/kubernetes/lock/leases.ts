@@ -9,9 +9,9 @@ import { query, runQuery } from '../kubectl/query.js';
 export const OWN_LEASE = 'fleet-role';
 
 /**
- * The exadev.github_runner collection holds this Lease for regrading, its role controller and Colima resizes, none of
- * which begins while it has another holder. Its playbook stops only for its own controller, so this lock does not keep
- * a playbook run out.
+ * The exadev.github_runner collection holds this Lease whenever it takes a server out, as in regrading or a Colima
+ * resize, and refuses to do so while the Lease has another holder. So this lock stops its playbook before that recreates
+ * a server, but not before it rewrites a host's files or recreates an agent.
  */
 export const COLLECTION_LEASE = 'fleet-regrade';
 /** The collection's node recovery does not mark the nodes in this comma-separated list as out of service. */

@@ -116,8 +116,10 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
     if (run.observer.hasSlept) break;
 
     const running = startStep(run, batch, step);
+    const execute = (): Promise<StepResult> => executeStep(step, createStepContext(run, batch.observations));
     const result =
-      rejectEndlessRepeat(run, step) ?? (await executeStep(step, createStepContext(run, batch.observations)));
+      rejectEndlessRepeat(run, step) ??
+      (await (step.action === 'run-command' ? run.lock.lendDuring(execute) : execute()));
     if (!result.ok && run.observer.hasSlept && (await setAsideIfInterrupted(run, running))) break;
     if (!result.ok && (await hasAgentGoneOffline(run, step))) {
       run.steps.discard(running);

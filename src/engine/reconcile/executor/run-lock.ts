@@ -68,6 +68,25 @@ export class RunLock {
     return result;
   }
 
+  /**
+   * The operator's command may be the collection's playbook, which restarts a server only if it gets the collection's
+   * Lease. So `execute` runs without that Lease, and the run ends unless it gets the Lease back. A playbook that fails
+   * leaves it held for most of an hour. A failed command ends the run in any case, so the run then does not wait.
+   */
+  async lendDuring(execute: () => Promise<StepResult>): Promise<StepResult> {
+    if (this.#lock === null) return execute();
+    const lent = await this.#lock.lend();
+    if (!lent.ok) return { ...lent, reason: `Could not release the Lease of exadev.github_runner: ${lent.reason}` };
+    const result = await execute();
+    if (this.#cluster.lockLoss.aborted) return result;
+    const waits = result.ok && this.#outcome.allowed.continues;
+    const obstacle = await this.#lock.reclaim({ waits });
+    if (obstacle === null || obstacle.kind === 'cancelled') return result;
+    if (waits) this.#outcome.fail({ kind: 'lock-unavailable', reason: obstacle.message });
+    if (result.ok || obstacle.kind !== 'busy') return result;
+    return { ...result, reason: `${result.reason} ${obstacle.message}` };
+  }
+
   /** After a failure, the lock expires within a minute. */
   async release(): Promise<StepResult> {
     const lock = this.#lock;

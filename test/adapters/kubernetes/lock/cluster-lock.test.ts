@@ -333,6 +333,79 @@ describe("the collection's Lease", () => {
   });
 });
 
+describe("a run that lends the collection's Lease", () => {
+  const lease = () => cluster.get('leases.coordination.k8s.io', 'fleet-regrade', 'kube-system');
+  let lock: ClusterLock;
+  beforeEach(async () => {
+    regrade('', 900);
+    lock = await take('run 1');
+    await lock.verify(['n1']);
+  });
+
+  it('leaves it free, renews only its own, and keeps other runs out', async () => {
+    expect(await lock.lend()).toEqual(OK);
+    expect(await until(acquire('run 2', { lockTimeoutSeconds: 200 }))).toMatchObject({ kind: 'busy' });
+    expect(await lock.verify()).toEqual(OK);
+    expect(holder('fleet-regrade')).toBeUndefined();
+  });
+
+  it('renews it and lists its nodes there once it is back, and notices its loss', async () => {
+    await lock.lend();
+    regrade('', 3000);
+    await seconds(20);
+    expect(await lock.reclaim({ waits: true })).toBeNull();
+    await seconds(100);
+    expect(Date.now() - Date.parse(lease().spec.renewTime)).toBeLessThan(25_000);
+    expect(lease().metadata.annotations).toEqual({ 'github-runner.exadev.com/swap-nodes': 'n1' });
+    regrade('n2', 600);
+    expect(await lock.verify()).toEqual(failed(expect.stringContaining('n2 acquired it')));
+  });
+
+  it.each([15.5, 17.5])('is not confused by a slow renewal that is under way at second %s', async (second) => {
+    cluster.latency = 2000;
+    await seconds(second);
+    await until(lock.lend());
+    await seconds(60);
+    expect(holder('fleet-regrade')).toBeUndefined();
+    expect(await until(lock.verify())).toEqual(OK);
+  });
+
+  it('renews it again whenever it comes back in relation to a slow renewal', async () => {
+    cluster.latency = 3000;
+    for (let offset = 0; offset < 20; offset++) {
+      await until(lock.lend());
+      await seconds(offset);
+      await until(lock.reclaim({ waits: true }));
+      await seconds(60);
+      expect(Date.now() - Date.parse(lease().spec.renewTime), `offset ${offset}`).toBeLessThan(30_000);
+    }
+  });
+
+  it('waits five minutes for the API, and keeps its own Lease if that is not enough', async () => {
+    await lock.lend();
+    cluster.down.add('n1').add('n2');
+    expect(await lock.reclaim({ waits: false })).toMatchObject({ kind: 'no-lock' });
+    const startedAt = Date.now();
+    expect(await until(lock.reclaim({ waits: true }))).toEqual({
+      kind: 'no-lock',
+      message: expect.stringContaining('(Lease kube-system/fleet-regrade)'),
+    });
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(300_000);
+    cluster.down.clear();
+    expect(await until(lock.verify())).toEqual(OK);
+  });
+
+  it('keeps its own Lease if another client takes that one first', async () => {
+    await lock.lend();
+    cluster.intercept = (command) => {
+      if (/patch .*fleet-regrade/.test(command)) regrade('n2', 600);
+      return null;
+    };
+    expect(await lock.reclaim({ waits: false })).not.toBeNull();
+    expect([holder(), holder('fleet-regrade')]).toEqual([expect.stringContaining('run 1'), 'n2']);
+  });
+});
+
 it("lists the changing nodes on the collection's Lease for as long as it is held", async () => {
   const listed = () =>
     cluster.get('leases.coordination.k8s.io', 'fleet-regrade', 'kube-system').metadata.annotations?.[

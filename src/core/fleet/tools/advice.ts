@@ -89,11 +89,12 @@ export function adviseOnSettings(cluster: Cluster, { isDetectable, critical, awa
 
 /** What to do if a restart has no command, but k3s's settings have yet to be written. */
 export function supplyPlaybook({ hosts }: Cluster): string {
-  const { limitedPlaybook, settingSteps } = toolOf(hosts[0]);
+  const { limitedPlaybook, restartOptions, settingSteps } = toolOf(hosts[0]);
   if (limitedPlaybook === null) return `Follow ${manualLink(settingSteps)}.`;
+  const command = `${limited(limitedPlaybook)} ${restartOptions ?? ''}`.trim();
   return byFrontEnd({
     action: `Add your playbook to the workflow as the ${optionNamed('command')}: see ${manualLink(`${GUIDE}#the-command`)}.`,
-    cli: `Add the option ${quoteWords('--command', limited(limitedPlaybook))}.`,
+    cli: `Add the option ${quoteWords('--command', command)}.`,
   });
 }
 

@@ -74,6 +74,8 @@ export interface Tool {
   readonly upgradeCommand: string | null;
   /** The playbook that applies the inventory to one existing host under `--limit`; null if none does so safely. */
   readonly limitedPlaybook: string | null;
+  /** The options that this playbook needs as the `command` of a restart. */
+  readonly restartOptions?: string;
   readonly harmfulRuns: readonly HarmfulRun[];
 }
 
@@ -234,6 +236,8 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     reinstallServer: runCollection,
     upgradeCommand: null,
     limitedPlaybook: 'exadev.github_runner.site',
+    // By default, it refuses a server for 15 minutes after another has started. fleet-role checks the servers itself.
+    restartOptions: '-e github_runner_cluster_server_stability_window=1',
     harmfulRuns: [
       { run: 'playbook on hosts that await a rollout', effect: 'recreates k3s containers without a drain' },
     ],

@@ -1,9 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { adviseAgainstPlaybook, declareVersion, reinstallServer, upgradeOneHost } from '#core/fleet/tools/advice.js';
+import type { Cluster } from '#core/fleet/fleet.js';
+import {
+  adviseAgainstPlaybook,
+  declareVersion,
+  reinstallServer,
+  supplyPlaybook,
+  upgradeOneHost,
+} from '#core/fleet/tools/advice.js';
 import { TOOLS } from '#core/fleet/tools/tools.js';
 import { joinVariablesOf } from '#core/fleet/variables.js';
 import { read, sectionOf } from '../../../docs/markdown.js';
 import type { Files } from '../../../helpers/edits.js';
+import { useCliWording } from '../../../helpers/front-end.js';
 import { encrypted, guideRecipe, guideSection, inlineVault } from '../../../helpers/playbooks.js';
 import { collectionCompose } from '../../../test-fleet/tools/collection-compose.js';
 import { collectionNative } from '../../../test-fleet/tools/collection-native.js';
@@ -209,6 +217,14 @@ describe.each(Object.values(TOOLS))('docs/reference/playbooks.md follows the tab
     expect(section.includes('| Change a setting |')).toBe(tool.limitedPlaybook !== null);
     if (tool.limitedPlaybook !== null)
       expect(guideRecipe(tool.limitedPlaybook, 'hosts')).toContain('--allow-unchanged');
+  });
+
+  test.runIf(tool.limitedPlaybook)('in the command that it advises', () => {
+    useCliWording();
+    const command = guideRecipe(tool.limitedPlaybook ?? '', 'INVENTORY').at(-1);
+    const cluster = { hosts: [{ tool: Object.keys(TOOLS).find((each) => TOOLS[each] === tool) }] } as Cluster;
+    expect(supplyPlaybook(cluster)).toContain(`--command '${command}'`);
+    expect(command?.endsWith(' -e github_runner_cluster_server_stability_window=1')).toBe(tool === TOOLS.collection);
   });
 
   test('in its harmful runs', () => {

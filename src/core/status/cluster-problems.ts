@@ -11,6 +11,7 @@ import { badReleaseNotes } from '#core/plan/restart/maintenance/bad-release.js';
 import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
 import type { Facts } from '#core/state/facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
+import { listOf, namesOf } from '#core/text/lists.js';
 import { checkAvailability } from './availability.js';
 import { checkDatabase, checkServers, checkSnapshotAge } from './datastore-problems.js';
 import {
@@ -105,11 +106,30 @@ function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings):
   // Until then, the operator needs the advice on that rollout, because another plain apply would change nothing.
   const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
   const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
-  if (isAdoptionRecorded || awaitsRollout) return guardWarnings;
+  if (isAdoptionRecorded) return [...checkRoleVolumes(facts), ...guardWarnings];
+  if (awaitsRollout) return guardWarnings;
 
   // The adoption installs the guards, so this warning replaces those about them.
   const advice = findingToAdvice(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY));
   return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
+}
+
+/**
+ * When the collection replaces fleet-role.d with a volume, its playbook copies only the role and the join URL. A release
+ * of fleet-role that did not know the volume has written nothing there.
+ */
+function checkRoleVolumes({ hosts }: Facts): readonly Fault[] {
+  const affected = hosts.filter(({ current, isHealthyVoter, isOnSqlite, runningRole }) => {
+    if (current?.roleVolume === undefined || current.obstacle !== null) return false;
+    const lacksIdentity = (isHealthyVoter || isOnSqlite) && current.clusterId === null;
+    return (
+      current.roleVolume.hasStrandedFiles || (runningRole !== null && (current.roleFile === null || lacksIdentity))
+    );
+  });
+  if (affected.length === 0) return [];
+  const cause = `The volume that k3s reads on ${listOf(affected)} lacks some of fleet-role's files, as after an update of the collection.`;
+  const advice = findingToAdvice(finding(cause, 'To restore them, run:', APPLY));
+  return [{ code: 'guards-not-in-force', severity: 'warning', hosts: namesOf(affected), advice }];
 }
 
 /** The group `adoption` has a single condition, which is that the guards of some hosts are inactive. */

@@ -125,8 +125,8 @@ function readReadiness({ members }: Facts, host: HostFacts, service: ServiceObse
 
 function readGuards({ current }: HostFacts, service: ServiceObservation | null): HostStatus['guards'] {
   if (service === null) return 'unknown';
-  // Without a role file, the guards let either role start.
-  if (service.guarded && current?.roleFile !== null) return 'active';
+  // Without a role file, the guards let either role start. A stranded file may be the join URL or a fence.
+  if (service.guarded && current?.roleFile !== null && !current?.roleVolume?.hasStrandedFiles) return 'active';
   return current?.hasGuards ? 'inactive' : 'none';
 }
 

@@ -5,7 +5,7 @@ import { dockerCommand, type Host } from '#core/fleet/fleet.js';
 import type { ReachedHost } from '#core/state/observed/host.js';
 import { enterDirectory } from '#core/text/quoting.js';
 import { isLiteral, variableIn } from './env.js';
-import type { Definition, Project } from './project.js';
+import { type Definition, isFence, type Project } from './project.js';
 
 /** A Compose command for the operator to paste on the host. It selects the project that fleet-role works on. */
 export function composeCommand(host: Host, project: Project, ...args: readonly string[]): string {
@@ -67,7 +67,7 @@ function activeProfiles({ env }: Project, node: Definition): readonly string[] |
  */
 export function missingServices(host: Host, project: Project): ReachedHost['missingServices'] {
   const node = definitionToRun(host, project);
-  const isFenced = project.files.get('role') === '';
+  const isFenced = isFence(project.files.get('role'));
   if (node === null || isFenced || explainMissedNode(host, project) !== null) return undefined;
   // A k3s container is also found by its name. If it belongs to another project, the other containers were not listed.
   if (project.created.some((each) => each.project !== host.composeProject)) return undefined;

@@ -1,7 +1,7 @@
 // Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
 //
-// Those files are the role directory, fleet-role.d, and the override: a Compose file that mounts the role directory
-// into both services, and that COMPOSE_FILE in `.env` lists.
+// Those files are those of the role directory, and the override: a Compose file that mounts the role directory into
+// both services, and that COMPOSE_FILE in `.env` lists.
 
 import type { Host } from '#core/fleet/fleet.js';
 import { isOverride, isOverrideListedByPlaybook, OVERRIDE } from '#core/fleet/tools/collection-override.js';
@@ -9,21 +9,13 @@ import type { ReachedHost } from '#core/state/observed/host.js';
 import { quote } from '#core/text/quoting.js';
 import { remoteScript } from '../remote/script.js';
 import { type EnvEdit, editsForJoinUrl, isCollectionEnv, variableIn } from './env.js';
-import { isMounted, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';
+import { HOST_DIRECTORY, type Project, ROLE_FILES, ROLE_MOUNT, SHARED_FILES } from './project.js';
+import { areServicesMounted, isContainerMounted } from './role-directory.js';
+import { writeRoleFilesScript } from './role-files.js';
 
 export const FILE_FUNCTIONS =
   remoteScript('adapters/hosts/compose/private-file.sh') +
   remoteScript('adapters/hosts/compose/files.sh', { OVERRIDE, ROLE_MOUNT });
-
-/** Replaces each file in the role directory atomically. Null removes the file. */
-export function writeRoleFilesScript(files: Readonly<Record<string, string | null>>): string {
-  const commands = Object.entries(files).map(([name, text]) => {
-    if (text === null) return `rm -f ${name}`;
-    const content = text === '' ? '' : `${text}\n`;
-    return `printf '%s' ${quote(content)} >.${name}.new && mv -f .${name}.new ${name}`;
-  });
-  return `(mkdir -p fleet-role.d && cd fleet-role.d && ${commands.join(' && ')}) || exit 1\n`;
-}
 
 /**
  * Edits `.env` on the host, because it holds secrets. Makes it private, and preserves its owner and all other lines.
@@ -53,36 +45,42 @@ export function separatorIn(env: Project['env']): string {
  * projects do without it, because its playbook overwrites the file without that option, and Compose would recreate the
  * containers for the difference.
  */
-function overrideText({ definitions, env }: Project): string {
-  const mount = isCollectionEnv(env)
-    ? `"./fleet-role.d:${ROLE_MOUNT}:ro"`
-    : `{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
+function overrideText({ definitions, env, roleDirectory: { volume } }: Project): string {
+  const mount =
+    volume !== null || isCollectionEnv(env)
+      ? `"${volume?.key ?? `./${HOST_DIRECTORY}`}:${ROLE_MOUNT}:ro"`
+      : `{ type: bind, source: ./${HOST_DIRECTORY}, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
   const services = Object.values(definitions).map((each) =>
     each === null ? '' : `  ${each.service}:\n    volumes: [${mount}]\n`,
   );
-  return `# Written by fleet-role: k3s starts only in the role that fleet-role.d names.\nservices:\n${services.join('')}`;
+  const volumes = volume === null ? '' : `volumes:\n  ${volume.key}: {}\n`;
+  return `# Written by fleet-role: k3s starts only in the role that the role file names.\nservices:\n${services.join('')}${volumes}`;
+}
+
+/** The value of COMPOSE_FILE that lists the override, and whether the project uses that file already. */
+export function composeFilesWithOverride({ containers, env }: Project): { value: string; isListed: boolean } {
+  const listed = variableIn(env, 'COMPOSE_FILE')?.value.split(separatorIn(env));
+  // Without COMPOSE_FILE, a container's label shows which files are in use.
+  const inUse = listed ?? (containers.server ?? containers.agent)?.files ?? [];
+  const [first = 'docker-compose.yml', ...others] = inUse;
+  const files = inUse.some(isOverride) ? inUse : [first, ...others, first.replace(/[^/]*$/, OVERRIDE)];
+  return { value: files.join(separatorIn(env)), isListed: listed?.some(isOverride) === true };
 }
 
 /**
- * Adds the override that mounts the role directory to COMPOSE_FILE, as the collection does. An existing one is reused.
+ * Adds the override that mounts the role directory to COMPOSE_FILE, as the collection does. An existing one is reused,
+ * unless it is ours and predates the project's volume.
  */
 export function installOverrideScript(project: Project): string {
-  const { containers, definitions, env } = project;
-  if (Object.values(definitions).every((each) => each === null || isMounted(null, each)))
-    return 'mkdir -p fleet-role.d';
-  const list = variableIn(env, 'COMPOSE_FILE');
-  // Without COMPOSE_FILE, a container's label shows which files are in use.
-  const files = list?.value.split(separatorIn(env)) ?? (containers.server ?? containers.agent)?.files ?? [];
-  const first = files[0] ?? 'docker-compose.yml';
-  const baseFiles = files.length === 0 ? [first] : files;
-  const overridePath = first.replace(/[^/]*$/, OVERRIDE);
-  const value = [...baseFiles, overridePath].join(separatorIn(env));
-  return `${FILE_FUNCTIONS}write_override ${quote(overrideText(project))} ${quote(value)}
-${editEnvScript([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
+  const { env, override, roleDirectory } = project;
+  const createDirectory = roleDirectory.volume === null ? `mkdir -p ${HOST_DIRECTORY} || exit 1\n` : '';
+  if (areServicesMounted(project)) return `${createDirectory}:`;
+  const isReplaced = override === null || (override === 'own' && roleDirectory.volume !== null);
+  const write = isReplaced ? `replace_file 644 ${OVERRIDE} ${quote(overrideText(project))}\n` : '';
+  const { value } = composeFilesWithOverride(project);
+  const list = editEnvScript([{ line: variableIn(env, 'COMPOSE_FILE')?.line ?? null, text: `COMPOSE_FILE=${value}` }]);
+  return `${FILE_FUNCTIONS}${createDirectory}${write}check_override ${quote(value)}\n${list}`;
 }
-
-/** The files of the role directory that the collection exadev.github_runner writes and reads as well. */
-const SHARED_FILES: readonly string[] = ['role', 'join-url'];
 
 /** Whether the collection still needs `SHARED_FILES` once fleet-role no longer manages the host. */
 export function keepsRoleFile(host: Host): boolean {
@@ -90,10 +88,11 @@ export function keepsRoleFile(host: Host): boolean {
 }
 
 /** Without the join-url file, the server container would restart with the outdated URL in its environment. */
-export function needsJoinUrlFile(host: Host, { files, containers: { server } }: Project): boolean {
-  const url = files.get('join-url');
+export function needsJoinUrlFile(host: Host, project: Project): boolean {
+  const { server } = project.containers;
+  const url = project.files.get('join-url');
   if (!url || server === null || host.role !== 'server') return false;
-  return isMounted(server, null) && ![url, ''].includes(server.joinUrl);
+  return isContainerMounted(project, server) && ![url, ''].includes(server.joinUrl);
 }
 
 function removableRoleFiles(host: Host, project: Project): readonly string[] {
@@ -125,21 +124,23 @@ export function classifyManagedFiles(host: Host, project: Project): ReachedHost[
   const hasOverride =
     !isOverrideListedByPlaybook(host) && (project.override !== null || editsToUnlistOverride(project).length > 0);
   if (files.some((name) => !SHARED_FILES.includes(name)) || (hasOverride && project.override === 'own')) return 'own';
+  // The playbook always leaves its override on the host. If that is missing and the volume has files, fleet-role was
+  // turned off by a release that did not know the volume.
+  if (files.length > 0 && project.roleDirectory.volume !== null && project.belongsToCollection && !project.override)
+    return 'own';
   return hasOverride || files.length > 0 ? 'shared' : 'none';
 }
 
 /**
- * Removes the override and the role files, except what the collection keeps. The override is unlisted first, because
- * Compose fails on a missing file. The role directory stays: running containers mount it and cannot restart without it.
+ * Removes the role files and the override, except what the collection keeps. The override goes last, because it says
+ * where the files are, and is unlisted first, because Compose fails on a missing file. The role directory stays: running
+ * containers mount it and cannot restart without it.
  */
 export function removeManagedFilesScript(host: Host, project: Project): string {
   const override = isOverrideListedByPlaybook(host)
     ? ''
     : `${editEnvScript(editsToUnlistOverride(project))}rm -f ${OVERRIDE} || exit 1\n`;
   const files = removableRoleFiles(host, project).map((name) => [name, null]);
-  return (
-    editEnvScript(editsToKeepJoinUrl(host, project)) +
-    override +
-    (files.length === 0 ? '' : writeRoleFilesScript(Object.fromEntries(files)))
-  );
+  const removeFiles = writeRoleFilesScript(project, Object.fromEntries(files));
+  return editEnvScript(editsToKeepJoinUrl(host, project)) + removeFiles + override;
 }

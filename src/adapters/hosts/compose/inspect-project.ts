@@ -1,13 +1,15 @@
-// Reads a Compose host into a `Project`, with one remote command.
+// Reads a Compose host into a `Project`, usually with one remote command.
 //
 // inspect.sh prints lines that start with a key, such as `role server`, `env 3:K3S_NODE_NAME=n4` or `container {…}`.
-// After the line `config` follows Compose's own JSON for the project, and after `project ` Compose's error, if any.
+// The files of a volume have the prefix `in VOLUME`. After the line `config` follows Compose's own JSON for the
+// project, and after `project ` Compose's error, if any.
 
 import type { Host, Role } from '#core/fleet/fleet.js';
 import { OVERRIDE } from '#core/fleet/tools/collection-override.js';
 import type { Unreachable } from '#core/state/observed/host.js';
 import { quote } from '#core/text/quoting.js';
 import { INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
+import { listStranded } from '../format-migration/role-volume.js';
 import { confirmingTimeouts, describeFailure, HostError } from '../remote/command.js';
 import { firstLine, valuesIn } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
@@ -15,16 +17,20 @@ import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { ENGINE_FUNCTIONS, parseEngine } from './engine.js';
 import { ENV_NAMES, type EnvVariable, isCollectionEnv, isEnvName } from './env.js';
+import { composeFilesWithOverride } from './files.js';
 import {
   type Container,
   type CreatedService,
   type Definition,
+  HOST_DIRECTORY,
   type OtherService,
   type Project,
   projectPreamble,
-  ROLE_FILES,
+  ROLE_MOUNT,
   readRestarts,
 } from './project.js';
+import { type DeclaredVolume, locateRoleDirectory } from './role-directory.js';
+import { LIST_ROLE_FILES, listVolumeScript, parseRoleFiles } from './role-files.js';
 
 export const PROJECT_SECONDS = 60;
 
@@ -37,15 +43,33 @@ export async function inspectProject(own: ConnectedHost): Promise<Project> {
 
 /** Always asks the host. Only an `Unreachable` has the key `kind`, by which callers tell the two results apart. */
 export async function readProject({ connection, host, inspections }: ConnectedHost): Promise<Project | Unreachable> {
+  const run = (script: string): Promise<Result> => confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
   const lists = inspections?.memory.lists ?? null;
-  const script = inspectScript(host, lists?.fingerprint);
-  const result = await confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
+  const result = await run(inspectScript(host, lists?.fingerprint));
   if (result.kind !== 'done') return asUnreachable(host, result);
+  let { stdout } = result;
   // If the project is unchanged, the script ends at its fingerprint, and the rest comes from memory (see memory.ts).
-  if (lists !== null && result.stdout.endsWith(`fingerprint ${lists.fingerprint}\n`))
-    return parseProject({ ...result, stdout: result.stdout + lists.text });
-  inspections?.memory.rememberLists(result.stdout);
-  return parseProject(result);
+  if (lists !== null && stdout.endsWith(`fingerprint ${lists.fingerprint}\n`)) stdout += lists.text;
+  else inspections?.memory.rememberLists(stdout);
+  let project = parseProject({ stdout });
+  if (project.dockerError !== null) return project;
+
+  // The playbook copies its override to every host. Until COMPOSE_FILE lists it, Compose does not show what it mounts.
+  let withOverride: string | undefined;
+  const { value, isListed } = composeFilesWithOverride(project);
+  if (project.override !== null && !isListed && project.composeError === null) {
+    const config = `COMPOSE_FILE=${quote(value)} compose --profile '*' config --no-interpolate --format json || :`;
+    const asked = await run(projectPreamble(host) + config);
+    if (asked.kind !== 'done') return asUnreachable(host, asked);
+    withOverride = asked.stdout;
+    project = parseProject({ stdout }, withOverride);
+  }
+  if (project.roleDirectory.volume === null || project.unreadFiles === null) return project;
+
+  const listed = await run(projectPreamble(host, ':') + listVolumeScript(project));
+  if (listed.kind !== 'done' && listed.kind !== 'exited') return asUnreachable(host, listed);
+  const lines = listed.kind === 'done' ? listed.stdout : `error ${describeFailure(listed)}`;
+  return parseProject({ stdout: `${lines}\n${stdout}` }, withOverride);
 }
 
 export function asUnreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unreachable {
@@ -57,19 +81,21 @@ export function asUnreachable(host: Host, result: Exclude<Result, { kind: 'done'
   };
 }
 
-/** A Go template that prints one line of JSON per container. It omits secrets and only shows whether a token is set. */
+/**
+ * A Go template that prints one line of JSON per container. It omits secrets and only shows whether a token is set. A
+ * running container whose role directory is a volume also gets the line `reader ID VOLUME`.
+ */
 const CONTAINER_FORMAT =
   `container {"id":{{json .Id}},"name":{{json .Name}},"image":{{json .Image}},"state":{{json .State.Status}},
 "imageName":{{json .Config.Image}},"startedAt":{{json .State.StartedAt}},"restarts":{{.RestartCount}},"hostname":{{json .Config.Hostname}},
 "mounts":{{json .Mounts}},"labels":{{json .Config.Labels}},
 "command":[{{json .Path}}{{range $i, $word := .Args}}{{if lt $i 2}},{{json $word}}{{end}}{{end}}],
 "environment":{ {{- range .Config.Env}}{{$pair := split . "="}}{{$name := index $pair 0}}
-{{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME" "K3S_TLS_SAN_LIST"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
+{{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME" "K3S_TLS_SAN_LIST" "FLEET_ROLE_DIR"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
 {{- if eq $name "K3S_MESH_SELF_HOSTED_HEALTH_URL"}}{{if index $pair 1}}"headscale":"yes",{{end}}{{end}}
-{{- if eq $name "K3S_TOKEN" "K3S_TOKEN_FILE"}}{{if index $pair 1}}"token":"yes",{{end}}{{end}}{{end -}} "":""}}`.replaceAll(
-    '\n',
-    '',
-  );
+{{- if eq $name "K3S_TOKEN" "K3S_TOKEN_FILE"}}{{if index $pair 1}}"token":"yes",{{end}}{{end}}{{end -}} "":""}}
+{{- if eq .State.Status "running"}}{{range .Mounts}}{{if and (eq .Destination "${ROLE_MOUNT}") (eq .Type "volume")}}
+{{- println}}reader {{$.Id}} {{.Name}}{{end}}{{end}}{{end}}`.replaceAll('\n', '');
 
 /**
  * The script whose output `parseProject` reads. It ends early if the project has the `remembered` fingerprint.
@@ -77,7 +103,9 @@ const CONTAINER_FORMAT =
  */
 export function inspectScript(host: Host, remembered = ''): string {
   const inspect = remoteScript('adapters/hosts/compose/inspect.sh', {
-    ROLE_FILES: ROLE_FILES.join(' '),
+    LIST_ROLE_FILES,
+    HOST_DIRECTORY,
+    ROLE_MOUNT,
     OVERRIDE,
     REMEMBERED: remembered,
     ENV_NAMES: ENV_NAMES.join('|'),
@@ -89,34 +117,49 @@ export function inspectScript(host: Host, remembered = ''): string {
 ${INSPECT_FORMAT_1}${ENGINE_FUNCTIONS}${inspect}`;
 }
 
-export function parseProject(result: Result & { readonly kind: 'done' }): Project {
+function parseConfig(json: string): Config {
+  return json.trim() === '' ? {} : JSON.parse(json);
+}
+
+/** `withOverride` is Compose's JSON for the project as it would be if COMPOSE_FILE listed the override. */
+export function parseProject(result: { readonly stdout: string }, withOverride?: string): Project {
   const [keyedLines = '', configOutput = ''] = result.stdout.split(/^config$/m);
   const [configJson = '', configError = ''] = configOutput.split(/^project /m);
-  const config = configJson.trim() === '' ? {} : JSON.parse(configJson);
+  const config = parseConfig(configJson);
   const lines = keyedLines.split('\n');
   const valuesOf = (key: string): string[] => valuesIn(lines, key).map((value) => value.trim());
   const [missingDirectory] = valuesOf('missing');
   const containers = valuesOf('container').map((text) => readContainer(text, valuesOf('image')));
-  const files = ROLE_FILES.flatMap((name): [string, string][] => valuesOf(name).map((text) => [name, text]));
-  const services: Services = config.services ?? {};
+  const services = config.services ?? {};
   const definitions = readServices(services);
   const env = valuesOf('env').flatMap(parseEnvLine);
   const dockerProblem = parseEngine(valuesOf);
-  return {
-    files: new Map(files),
-    format1: readFormat1(lines),
+  const layout = {
     override: identifyOverride(valuesOf('override')[0]),
-    env,
     belongsToCollection: lines.includes('collection') || isCollectionEnv(env),
     containers: byRole(containers),
+    volumes: mapVolumeNames(valuesOf('volume'), config.volumes ?? {}),
+  };
+  const guarded = withOverride ? parseConfig(withOverride) : config;
+  const roleDirectory = locateRoleDirectory({
+    ...layout,
+    projectName: config.name ?? '',
+    definitions: readServices(guarded.services ?? {}),
+    declaredVolumes: guarded.volumes ?? {},
+    projectPaths: valuesOf('directory'),
+  });
+  return {
+    ...layout,
+    roleDirectory,
+    ...readFiles(lines, roleDirectory.volume?.name),
+    format1: readFormat1(lines),
+    env,
     definitions: byRole(definitions),
     otherServices: readOtherServices(services).filter(
       ({ service }) => !definitions.some((each) => each.service === service),
     ),
     created: valuesOf('container').flatMap(readCreatedService),
-    volumes: mapVolumeNames(valuesOf('volume'), config.volumes ?? {}),
     hasOwnVolumes: valuesOf('volume').length > 0,
-    mentionsRoleDirectory: lines.includes('mounts-roles'),
     hasDirectory: missingDirectory === undefined,
     context: valuesOf('context')[0] || 'in use',
     dockerError: dockerProblem?.why ?? null,
@@ -126,6 +169,17 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
         ? explainComposeError(configError)
         : `the project directory ${missingDirectory} does not exist`,
   };
+}
+
+/** Reads the role directory, which is `volume` if there is one. */
+function readFiles(lines: readonly string[], volume?: string): Pick<Project, 'files' | 'hostFiles' | 'unreadFiles'> {
+  const own = volume === undefined ? lines : valuesIn(lines, `in ${volume}`);
+  const hostFiles = parseRoleFiles(volume === undefined ? [] : lines);
+  let [unread] = valuesIn(lines, 'unreadable').map((name) => `${HOST_DIRECTORY}/${name} cannot be read`);
+  if (volume !== undefined && (!own.includes('listed') || valuesIn(own, 'unreadable').length > 0))
+    unread = `the volume ${volume} cannot be read (${firstLine(valuesIn(lines, 'error').join('\n')) || 'no error was given'})`;
+  if (unread !== undefined) return { files: new Map(), hostFiles, unreadFiles: unread };
+  return { files: new Map([...parseRoleFiles(own), ...listStranded({ hostFiles })]), hostFiles, unreadFiles: null };
 }
 
 function explainComposeError(output: string): string | null {
@@ -154,10 +208,7 @@ function parseEnvLine(line: string): EnvVariable | [] {
 }
 
 /** `listed` has a line `KEY NAME` for each volume that Compose has created. An external volume is only `declared`. */
-function mapVolumeNames(
-  listed: readonly string[],
-  declared: Readonly<Record<string, { external?: unknown; name?: string } | null>>,
-): Project['volumes'] {
+function mapVolumeNames(listed: readonly string[], declared: NonNullable<Config['volumes']>): Project['volumes'] {
   const names = new Map(listed.map((line) => line.split(' ') as [string, string]));
   for (const [key, volume] of Object.entries(declared)) {
     if (volume?.external) names.set(key, volume.name ?? key);
@@ -178,13 +229,16 @@ function readContainer(text: string, images: readonly string[]): Container | nul
   const runs = parseCommand(command);
   // Other services of the project may have an "agent" too, and `docker compose run` leaves containers behind.
   if (runs === null || !/k3s/i.test(text) || labels?.['com.docker.compose.oneoff'] === 'True') return null;
+  const mounts: Container['mounts'] = inspected.mounts ?? [];
+  const targets = mounts.map(({ Destination }) => Destination);
   return {
     ...inspected,
     ...runs,
     name: inspected.name.replace(/^\//, ''),
     // The containerd image store drops an image when its name is rebuilt, even if a container uses it.
     image: images.includes(inspected.image) ? inspected.image : inspected.imageName,
-    mounts: inspected.mounts ?? [],
+    mounts,
+    redirection: findRedirection(JSON.stringify(environment), JSON.stringify(targets)),
     restarts: readRestarts(inspected.state, inspected.restarts).restarts,
     nodeName: environment.K3S_NODE_NAME || hostname,
     joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
@@ -195,6 +249,14 @@ function readContainer(text: string, images: readonly string[]): Container | nul
   };
 }
 
+/** Both arguments are JSON, because Compose has several forms for variables and for mounts. */
+function findRedirection(environment: string, mounts: string): string | null {
+  const directory = /"FLEET_ROLE_DIR(?:=|":")([^"]+)/.exec(environment)?.[1] ?? ROLE_MOUNT;
+  if (directory !== ROLE_MOUNT) return `FLEET_ROLE_DIR=${directory}`;
+  const nested = new RegExp(`${ROLE_MOUNT}/[^":]+`).exec(mounts)?.[0];
+  return nested === undefined ? null : `a mount at ${nested}`;
+}
+
 function readCreatedService(text: string): CreatedService | [] {
   const { labels } = JSON.parse(text);
   if (labels?.['com.docker.compose.oneoff'] === 'True') return [];
@@ -202,6 +264,12 @@ function readCreatedService(text: string): CreatedService | [] {
 }
 
 type Services = Record<string, Record<string, unknown>>;
+
+interface Config {
+  readonly name?: string;
+  readonly services?: Services;
+  readonly volumes?: Readonly<Record<string, DeclaredVolume | null>>;
+}
 
 const profilesOf = ({ profiles }: Services[string]): readonly string[] => [profiles ?? []].flat().map(String);
 
@@ -226,6 +294,7 @@ function readServices(services: Services): (Definition & { readonly role: Role }
     const words = [definition.entrypoint, definition.command].flat().flatMap((word) => String(word ?? '').split(/\s+/));
     const runs = parseCommand(words);
     if (runs === null || !/k3s/i.test(service + JSON.stringify(definition))) return [];
+    const { environment = {}, configs, secrets, tmpfs } = definition;
     return {
       service,
       ...runs,
@@ -235,6 +304,7 @@ function readServices(services: Services): (Definition & { readonly role: Role }
       readsVersion: /\bK3S_VERSION\b/.test(JSON.stringify(definition)),
       volumes: (definition.volumes ?? []) as Definition['volumes'],
       profiles: profilesOf(definition),
+      redirection: findRedirection(JSON.stringify(environment), JSON.stringify([configs, secrets, tmpfs])),
     };
   });
 }

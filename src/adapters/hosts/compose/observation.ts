@@ -13,6 +13,7 @@ import {
 } from '#core/state/observed/host.js';
 import { known, unknown, valueOr } from '#core/state/observed/known.js';
 import { upgradeScript } from '../format-migration/compose.js';
+import { listStranded } from '../format-migration/role-volume.js';
 import { assessStability } from '../probes/crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { maskTrailingText } from '../remote/redact-secrets.js';
@@ -26,14 +27,16 @@ import {
   type Container,
   currentContainer,
   type Definition,
+  HOST_DIRECTORY,
   INSTALLED_ENTRYPOINT,
   instanceOf,
-  isMounted,
   isUp,
   listContainers,
   otherRole,
   type Project,
 } from './project.js';
+import { isContainerMounted, isServiceMounted } from './role-directory.js';
+import { UNSEEN_FIX } from './role-files.js';
 import { missingPeerAddress, staleServerSettings } from './server-settings.js';
 import { observeStorage } from './volumes/owning-role.js';
 
@@ -60,6 +63,7 @@ export function buildObservation(host: Host, project: Project, probeOutput: stri
     engine: whyUnknown === project.dockerError ? project.engine : undefined,
     missingServices: missingServices(host, project),
     roleFile: parseRoleFile(files.get('role')),
+    roleVolume: observeRoleVolume(host, project),
     ...observeGuards(project),
     serverLeftovers: serverLeftovers(host, project),
     trustedCa: currentProbe?.trustedCa,
@@ -81,7 +85,7 @@ export function buildObservation(host: Host, project: Project, probeOutput: stri
     ...observeJoinUrl(project, current, probe),
     clusterId: files.get('cluster') || null,
     wasOnSqlite: files.has('sqlite'),
-    recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
+    recovery: parseRecoveryFiles(nameRoleDirectory(project), (name) => files.get(name)),
     nodeName: current?.nodeName ?? null,
     datastore,
     hasUnmigratedSqlite,
@@ -107,7 +111,7 @@ function observeService(project: Project, probe: Probes, role: Role): ServiceObs
     state,
     ...assessStability({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
     name: container?.name ?? '',
-    guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
+    guarded: enforcesRole(project, probe, role) && readsRoleDirectory(project, probe, role),
     restarts,
     instance: container === null ? '' : instanceOf(container),
     taints: probe[role].taints,
@@ -168,12 +172,35 @@ function enforcesRole({ containers, definitions }: Project, probe: Probes, role:
   return probe[other].enforcesRole && definitions[role]?.entrypoint === containers[other]?.entrypoint;
 }
 
+/** Whether the role's container reads the role directory, and its next one will. */
+function readsRoleDirectory(project: Project, probe: Probes, role: Role): boolean {
+  const [container, definition] = [project.containers[role], project.definitions[role]];
+  if (definition !== null && !isServiceMounted(project, definition)) return false;
+  return container === null || (isContainerMounted(project, container) && !missesRoleFile(project, probe, container));
+}
+
+/** A Mac may not share the project directory with Docker. A container also keeps a directory that has been replaced. */
+function missesRoleFile(project: Project, probe: Probes, container: Container): boolean {
+  return project.files.has('role') && probe[container.role].lacksRoleFile && isContainerMounted(project, container);
+}
+
+const nameRoleDirectory = ({ roleDirectory }: Project): string => roleDirectory.volume?.name ?? HOST_DIRECTORY;
+
+function observeRoleVolume(host: Host, project: Project): ReachedHost['roleVolume'] {
+  const name = project.roleDirectory.volume?.name;
+  if (name === undefined) return undefined;
+  // Without a container, this is the name that Compose gives to an image that it builds.
+  const image =
+    currentContainer(project)?.imageName ?? `${host.composeProject}-${project.definitions[host.role]?.service}`;
+  return { name, image, hasStrandedFiles: listStranded(project).length > 0 };
+}
+
 /** Why the containers that were found say nothing reliable about the node. Null if they do. */
 function explainUnknownServices(host: Host, project: Project, probe: Probes): string | null {
   // A container that has restarted may be in a crash loop, which explains a failed probe.
   const silent = listContainers(project).find((each) => each.restarts === 0 && isUnprobed(each, probe[each.role]));
   const execFailure = silent ? `"docker exec" does not work in the container ${silent.name}` : null;
-  return explainMissedNode(host, project) ?? execFailure;
+  return explainMissedNode(host, project) ?? execFailure ?? project.unreadFiles;
 }
 
 /** Any content other than a role, such as the empty file of a fence, allows neither role. */
@@ -187,13 +214,16 @@ export function observeGuards(
   project: Project,
 ): Pick<ReachedHost, 'hasGuards' | 'hasEarlierGuards' | 'guardDifferences'> {
   const guardDifferences: string[] = [];
+  const directory = nameRoleDirectory(project);
   for (const definition of Object.values(project.definitions)) {
-    if (definition !== null && !isMounted(null, definition))
-      guardDifferences.push(`the service ${definition.service} does not mount fleet-role.d`);
+    if (definition !== null && !isServiceMounted(project, definition))
+      guardDifferences.push(`the service ${definition.service} does not mount ${directory}`);
   }
-  // While the Docker engine is down, the services are unknown, and only the text of the Compose files can be searched.
-  if (project.engine !== undefined && !project.mentionsRoleDirectory)
-    guardDifferences.push('no Compose file mounts fleet-role.d');
+  // While the Docker engine is down, an error in the Compose files is not reported, and leaves no service.
+  if (project.engine !== undefined && Object.values(project.definitions).every((each) => each === null))
+    guardDifferences.push(`no Compose file mounts ${directory}`);
+  if (listStranded(project).length > 0)
+    guardDifferences.push(`fleet-role's files are in ${HOST_DIRECTORY}, but k3s reads the volume ${directory}`);
   for (const name of project.format1.modifiedScripts) guardDifferences.push(`fleet-role.d/${name} was modified`);
   const isIntact = guardDifferences.length === 0;
   const isCurrent = upgradeScript(project) === '';
@@ -250,7 +280,11 @@ function explainUnchangeable(host: Host, project: Project, probe: Probes): strin
   if (composeError !== null) return `The Compose project cannot be used: ${composeError}.`;
   // The services are unknown in this case, and that reason already has its own advice.
   if (explainMissedNode(host, project) !== null) return null;
+  if (project.roleDirectory.obstacle !== null) return project.roleDirectory.obstacle;
   const all = listContainers(project);
+  const blind = all.find((each) => missesRoleFile(project, probe, each));
+  if (blind !== undefined)
+    return `The container ${blind.name} does not see ${nameRoleDirectory(project)}/role. ${UNSEEN_FIX}.`;
   const unguarded = all.find((each) => !probe[each.role].enforcesRole);
   if (unguarded !== undefined) {
     // The collection's entrypoint sets k3s flags that fleet-role's lacks.

@@ -98,6 +98,8 @@ export interface Probe {
   readonly regradeLevel: string | undefined;
   /** The role file, as a running container reads it, lets a server start. */
   readonly allowsServer: boolean;
+  /** The running container finds no role file. */
+  readonly lacksRoleFile: boolean;
   /** The entrypoint has guards, be they fleet-role's or the collection's. */
   readonly enforcesRole: boolean;
   readonly isOwnEntrypoint: boolean;
@@ -141,6 +143,7 @@ export function parseProbe(role: Role | 'volume', text: string): Probe {
     nodePassword: valuesOf('password')[0],
     regradeLevel: valuesOf('level')[0],
     allowsServer: valuesOf('allows')[0] === 'server',
+    lacksRoleFile: lines.includes('unassigned'),
     enforcesRole: lines.includes('obeys'),
     isOwnEntrypoint: lines.includes('own'),
     entrypointWords: valuesOf('critical').flatMap((each) => each.split(/ +/)),

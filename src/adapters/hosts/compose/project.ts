@@ -1,5 +1,5 @@
-// What fleet-role knows of a Compose host. Its project has two k3s services, one for each role, and a role directory,
-// fleet-role.d, that both mount. inspect-project.ts reads all of this from the host.
+// What fleet-role knows of a Compose host. Its project has two k3s services, one for each role, and a role directory
+// that both mount. inspect-project.ts reads all of this from the host.
 
 import { asset } from '#assets.js';
 import type { Host, Role } from '#core/fleet/fleet.js';
@@ -12,14 +12,17 @@ import type { Connection, Result } from '../ssh/connection.js';
 import type { EnvVariable } from './env.js';
 
 export const ROLE_MOUNT = '/etc/github-runner';
+/** In the project directory. It is the role directory, unless the services mount a volume. */
+export const HOST_DIRECTORY = 'fleet-role.d';
 /** fleet-role's entrypoint, where `install-guards: always` puts it. */
 export const INSTALLED_ENTRYPOINT = `${ROLE_MOUNT}/node-entrypoint.sh`;
 export const CONTAINER_DATA_DIR = '/var/lib/rancher/k3s';
 /** On a fenced host, names the role that has the node's local-path volumes. */
 export const HOLDER_FILE = 'volumes';
+/** The files of the role directory that the collection exadev.github_runner writes and reads as well. */
+export const SHARED_FILES: readonly string[] = ['role', 'join-url'];
 export const ROLE_FILES: readonly string[] = [
-  'role',
-  'join-url',
+  ...SHARED_FILES,
   'applied-role',
   'servers',
   'cluster',
@@ -27,6 +30,9 @@ export const ROLE_FILES: readonly string[] = [
   HOLDER_FILE,
   ...RECOVERY_FILES,
 ];
+
+/** A role file with any content but a role allows neither role. */
+export const isFence = (text: string | undefined): boolean => ![undefined, 'server', 'agent'].includes(text);
 
 export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
 
@@ -58,6 +64,8 @@ export interface Container {
     readonly Source: string;
     readonly Destination: string;
   }[];
+  /** The variable or mount by which the entrypoint reads other files than those of the role directory, if any. */
+  readonly redirection: string | null;
   /** The absolute paths of the Compose files that the container was created from. */
   readonly files: readonly string[];
 }
@@ -80,6 +88,8 @@ export interface Definition {
     readonly volume?: { readonly subpath?: string };
   }[];
   readonly profiles: readonly string[];
+  /** As in `Container`. */
+  readonly redirection: string | null;
 }
 
 /** A service of the Compose files that does not run k3s. Variables in its values are not resolved. */
@@ -96,10 +106,25 @@ export interface CreatedService {
   readonly service: string | undefined;
 }
 
+/** What the k3s services mount at `ROLE_MOUNT`, or will once the override is installed. See role-directory.ts. */
+export interface RoleDirectory {
+  /** The volume's names in the Compose files and in Docker. Null for `HOST_DIRECTORY`. */
+  readonly volume: { readonly key: string; readonly name: string } | null;
+  /** The absolute paths of `HOST_DIRECTORY`. */
+  readonly hostPaths: readonly string[];
+  /** Why fleet-role cannot control this layout, and the fix; null if it can. */
+  readonly obstacle: string | null;
+}
+
 /** The inspected state of a Compose host. */
 export interface Project {
+  readonly roleDirectory: RoleDirectory;
   /** The trimmed contents of those `ROLE_FILES` that exist. */
   readonly files: ReadonlyMap<string, string>;
+  /** Why `files` is unknown, and therefore empty; null if it was read. */
+  readonly unreadFiles: string | null;
+  /** The `ROLE_FILES` that remain in `HOST_DIRECTORY` although the role directory is a volume. */
+  readonly hostFiles: ReadonlyMap<string, string>;
   /** Whether fleet-role or another tool wrote the override file; null if there is none. */
   readonly override: 'own' | 'foreign' | null;
   /** What stored format 1 has left in the project directory. */
@@ -118,8 +143,6 @@ export interface Project {
   readonly volumes: ReadonlyMap<string, string>;
   /** The engine has a volume that Compose created for this project. */
   readonly hasOwnVolumes: boolean;
-  /** A Compose file in use names the role directory. Only read if Docker cannot be used. */
-  readonly mentionsRoleDirectory: boolean;
   readonly hasDirectory: boolean;
   /** The Docker context in use. Only read if it has no container of the project. */
   readonly context: string;
@@ -165,12 +188,6 @@ export function loadServiceScript(service: string): string {
   return `${asset('adapters/hosts/compose/image.sh')}load_service "$project" ${quote(service)}\n`;
 }
 
-/** Whether both the container and its service definition mount the role directory. Null skips either test. */
-export function isMounted(container: Container | null, definition: Definition | null): boolean {
-  if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT)) return false;
-  return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
-}
-
 export function isUp(container: Container): boolean {
   return ['running', 'restarting', 'paused'].includes(container.state);
 }
@@ -193,6 +210,6 @@ export function currentContainer(project: Project): Container | undefined {
 }
 
 /** The k3s containers that exist, with the server's first. */
-export function listContainers({ containers }: Project): readonly Container[] {
+export function listContainers({ containers }: Pick<Project, 'containers'>): readonly Container[] {
   return [containers.server, containers.agent].filter((each) => each !== null);
 }

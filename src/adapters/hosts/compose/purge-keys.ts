@@ -13,7 +13,14 @@ import { locateDatastore } from './datastore.js';
 import { inspectProject } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, instanceOf, isUp, type Project, runInProject } from './project.js';
 
-const FUNCTIONS = remoteScript('adapters/hosts/compose/purge-keys.sh', { ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR });
+/** Where the collection's server mounts the volume to which it publishes the admin kubeconfig. */
+const PUBLISHED = '/var/lib/github-runner-kubeconfig';
+
+function defineFunctions({ definitions, volumes }: Project): string {
+  const key = definitions.server?.volumes.find(({ target }) => target === PUBLISHED)?.source ?? '';
+  const constants = { ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR, PUBLISHED, PUBLISHED_VOLUME: volumes.get(key) ?? '' };
+  return remoteScript('adapters/hosts/compose/purge-keys.sh', constants);
+}
 
 export async function listKeys(own: ConnectedHost): Promise<Known<LeftoverKeys>> {
   const project = await inspectProject(own);
@@ -66,5 +73,5 @@ async function runOnServerFiles(
   const access = confirmed === null ? ':ro' : '';
   lines.push(`${enter} '${access}' ${quote(container.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
   const seconds = confirmed === null ? LIST_SECONDS : PURGE_SECONDS;
-  return parseKeys(await runInProject(own, FUNCTIONS + lines.join('\n'), seconds));
+  return parseKeys(await runInProject(own, defineFunctions(project) + lines.join('\n'), seconds));
 }

@@ -21,13 +21,20 @@ import { asUnknown } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import { inspectProject } from './inspect-project.js';
-import { CONTAINER_DATA_DIR, type Container, isUp, ROLE_MOUNT, runInProject } from './project.js';
+import { CONTAINER_DATA_DIR, type Container, HOST_DIRECTORY, isUp, ROLE_MOUNT, runInProject } from './project.js';
 
 const WRAPPER = 'reset-container.sh';
 const CONTAINER = `"$project-${RESET_JOB}"`;
-/** The role directory of the reset container. It allows the server role and has no join URL. */
-const DIRECTORY = 'fleet-role.d/reset';
-const RESET_FUNCTIONS = remoteScript('adapters/hosts/compose/recovery-reset.sh', { RESET_JOB, DIRECTORY });
+/**
+ * The role directory of the reset container. It allows the server role and has no join URL. It is on the host even if the
+ * node's own is a volume, because Compose has to read a file in it.
+ */
+const DIRECTORY = `${HOST_DIRECTORY}/reset`;
+const RESET_FUNCTIONS = remoteScript('adapters/hosts/compose/recovery-reset.sh', {
+  RESET_JOB,
+  DIRECTORY,
+  HOST_DIRECTORY,
+});
 
 interface Server {
   readonly service: string;

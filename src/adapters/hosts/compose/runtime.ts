@@ -1,27 +1,27 @@
-import { asset } from '#assets.js';
 import { dockerCommand, type Host, type Role } from '#core/fleet/fleet.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import type { ReachedHost } from '#core/state/observed/host.js';
 import { valueOr } from '#core/state/observed/known.js';
 import { quote } from '#core/text/quoting.js';
 import { upgradeScript } from '../format-migration/compose.js';
+import { moveToVolumeScript } from '../format-migration/role-volume.js';
 import { type RestartHistory, survivesStart } from '../probes/crash-loop.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import { asFailure, onHostError, outputOf, toStepResult } from '../remote/command.js';
+import { asFailure, HostError, onHostError, outputOf, toStepResult } from '../remote/command.js';
 import { fieldIn } from '../remote/output.js';
 import { runRestart } from '../remote/restart.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
-import { writeRoleFilesScript } from './files.js';
 import { inspectStart } from './image.js';
 import { inspectProject } from './inspect-project.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { observe } from './observe.js';
-import { HOLDER_FILE, projectDirectory, projectPreamble, readRestarts, runInProject } from './project.js';
+import { HOLDER_FILE, type Project, projectPreamble, readRestarts, runInProject } from './project.js';
 import { listKeys, purgeKeys } from './purge-keys.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
+import { fenceText, type RoleFiles, writeRoleFilesScript } from './role-files.js';
 import { declaredNames } from './server-settings.js';
-import { type ProjectStep, planWork, recordServersScript } from './step-scripts.js';
+import { type ProjectStep, planWork } from './step-scripts.js';
 import { carryVolumes } from './volumes/copy-to-new-role.js';
 import { inspectStorage, listLeftoverVolumes } from './volumes/inspect.js';
 import { recordHolderScript } from './volumes/owning-role.js';
@@ -49,17 +49,17 @@ export const compose: Runtime = {
       case 'carry-volumes':
         return carryVolumes(own, step.role, observed);
       case 'write-identity': {
+        const project = await inspectBeforeWrite(own);
         // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
-        const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
-        const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity };
-        return runStep(own, writeRoleFilesScript(files) + recordServers);
+        const servers = project.files.get('servers') ?? declaredNames(own.host).join(' ');
+        const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity, servers };
+        return runStep(own, writeRoleFilesScript(project, files));
       }
       case 'mark-recovery':
       case 'unmark-recovery':
       case 'record-recovery': {
         const { name, text } = buildRecoveryFile(step);
-        const sync = text === null ? 'sync fleet-role.d' : `sync fleet-role.d fleet-role.d/${name}`;
-        return runStep(own, writeRoleFilesScript({ [name]: text }) + sync);
+        return runStep(own, writeRoleFilesScript(await inspectBeforeWrite(own), { [name]: text }, { syncs: true }));
       }
       case 'back-up-datastore':
       case 'reset-cluster':
@@ -77,6 +77,19 @@ export const compose: Runtime = {
   },
 };
 
+/**
+ * The project as it is just before a step, because the step before may have listed the override that says where the role
+ * directory is. Files that are stranded outside that directory are first moved into it.
+ */
+async function inspectBeforeWrite(own: ConnectedHost): Promise<Project> {
+  const project = await inspectProject(own);
+  const move = moveToVolumeScript(own.host, project);
+  if (move === '') return project;
+  const moved = await runStep(own, move, 120);
+  if (!moved.ok) throw new HostError(moved.reason);
+  return inspectProject(own);
+}
+
 /** Executes a step whose script depends on the current state of the project (see step-scripts.ts). */
 async function inspectAndExecute(
   own: ConnectedHost,
@@ -86,7 +99,7 @@ async function inspectAndExecute(
 ): Promise<StepResult> {
   const changesGuards = step.action === 'install-guards' || step.action === 'remove-guards';
   if (changesGuards) own.inspections?.memory.forget();
-  let project = await inspectProject(own);
+  let project = await inspectBeforeWrite(own);
 
   // A project in an earlier stored format is upgraded before its guards change.
   const upgrade = changesGuards ? upgradeScript(project) : '';
@@ -131,12 +144,11 @@ async function watchStart(
 
 const notMoved = onHostError(({ message }) => failed(`The manifests could not be moved. ${message}`));
 
-/** Empties the role file, after recording which role has the node's volumes. */
-async function fence({ connection, host }: ConnectedHost, observed: ReachedHost): Promise<StepResult> {
-  // A host may be fenced before its playbook has created the project.
-  const createDirectory = `mkdir -p ${projectDirectory(host)}\n`;
-  const script = recordHolderScript(observed) + roleFileScript(host, '') + readBackScript('', observed);
-  return toStepResult(await connection.run(createDirectory + projectPreamble(host) + script, '', 120));
+/** Writes a role file that allows neither role, after recording which role has the node's volumes. */
+async function fence(own: ConnectedHost, observed: ReachedHost): Promise<StepResult> {
+  const project = await inspectBeforeWrite(own);
+  const write = writeRoleFilesScript(project, { ...buildRoleFiles(own.host, ''), role: fenceText(own.host) });
+  return runStep(own, recordHolderScript(project, observed) + write, 120);
 }
 
 /** Null removes the role file, which allows both roles. */
@@ -147,22 +159,15 @@ async function writeRole(own: ConnectedHost, role: Role | null, observed: Reache
     const carried = await carryVolumes(own, role, observed);
     if (!carried.ok) return carried;
   }
-  const removeHolderFile = writeRoleFilesScript({ [HOLDER_FILE]: null });
-  return runStep(own, roleFileScript(own.host, role) + removeHolderFile + readBackScript(role, observed), 120);
+  const files = { ...buildRoleFiles(own.host, role), [HOLDER_FILE]: null };
+  return runStep(own, writeRoleFilesScript(await inspectBeforeWrite(own), files), 120);
 }
 
-/** Writes the role file and the two files that accompany it. The empty role is a fence, and null removes all three. */
-function roleFileScript(host: Host, role: Role | '' | null): string {
+/** The role file and the two files that accompany it. The empty role is that of a fence, and null removes all three. */
+function buildRoleFiles(host: Host, role: Role | '' | null): RoleFiles {
   // The guards probe these servers before a first bootstrap, in projects without K3S_TLS_SAN_LIST.
   const servers = role === null ? null : declaredNames(host).join(' ');
-  return writeRoleFilesScript({ servers, 'applied-role': host.eligible === true ? role : null, role });
-}
-
-/** Waits until the container of `role` reads the new role file. For a fence, that is the server's container. */
-function readBackScript(role: Role | '' | null, { services }: ReachedHost): string {
-  const service = valueOr(services, null)?.[role || 'server'];
-  if (role === null || !service?.guarded || service.name === '') return '';
-  return `${asset('adapters/hosts/compose/role-read-back.sh')}await_role ${quote(service.name)} ${quote(role)}`;
+  return { servers, 'applied-role': host.eligible === true ? role : null, role };
 }
 
 async function runStep(own: ConnectedHost, script: string, seconds = 60): Promise<StepResult> {

@@ -26,7 +26,7 @@ import {
   joinUrlIn,
   type NodeSettings,
 } from './env.js';
-import { editEnvScript, installOverrideScript, removeManagedFilesScript, writeRoleFilesScript } from './files.js';
+import { editEnvScript, installOverrideScript, removeManagedFilesScript } from './files.js';
 import { BUILD_SECONDS } from './image.js';
 import {
   CONTAINER_DATA_DIR,
@@ -34,11 +34,13 @@ import {
   currentContainer,
   HOLDER_FILE,
   instanceOf,
+  isFence,
   isUp,
   listContainers,
   otherRole,
   type Project,
 } from './project.js';
+import { writeRoleFilesScript } from './role-files.js';
 import { declaredNames, editsForServerSettings } from './server-settings.js';
 import { installImageScript, requireImageScript } from './upgrade-image.js';
 import { HELPER_OPTIONS } from './volumes/helper-container.js';
@@ -118,11 +120,11 @@ function writeJoinUrl({ host, project }: WorkContext, url: string): Work {
   if (project.files.get('join-url') === url && joinUrlIn(project.env, role) === undefined) {
     const variable = role === 'server' ? 'K3S_JOIN_SERVER_URL' : 'K3S_URL';
     return refuse(
-      `The ${role} on ${host.name} takes its join URL from neither .env nor fleet-role.d/join-url. Set ${variable} to "${url}" in its Compose file and recreate the container.`,
+      `The ${role} on ${host.name} takes its join URL from neither .env nor the file join-url. Set ${variable} to "${url}" in its Compose file and recreate the container.`,
     );
   }
   const edits = editsForJoinUrl(project.env, role, urlForContainer(host, role, url));
-  return { script: writeRoleFilesScript({ 'join-url': url }) + editEnvScript(edits) };
+  return { script: writeRoleFilesScript(project, { 'join-url': url }) + editEnvScript(edits) };
 }
 
 /**
@@ -134,7 +136,8 @@ function prepareService(context: WorkContext, step: PrepareStep): Work {
   if (project.definitions[step.role] === null)
     return refuse(`The Compose files define no service that runs k3s ${step.role}. Add one, then retry.`);
   const settings = { ...step, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
-  const edits = writeRoleFilesScript({ 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);
+  const edits =
+    writeRoleFilesScript(project, { 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);
   const create = runsK3s(context, step.role) ? '' : createContainerScript(project, step.role);
   return { script: edits + create, seconds: BUILD_SECONDS };
 }
@@ -161,7 +164,25 @@ function startService(context: WorkContext, role: Role): Work {
     const name = project.containers[otherRole(role)]?.name;
     return refuse(`The container ${name} is still running k3s, and a host can run only one role. Stop it, then retry.`);
   }
-  return { script: createContainerScript(project, role) + START, seconds: BUILD_SECONDS };
+  const start = createContainerScript(project, role) + START;
+  return { script: start + switchOtherServicesScript(project, role), seconds: BUILD_SECONDS };
+}
+
+/**
+ * Stops the services that run only beside the other role, and starts those of this role, such as the collection's
+ * kubeconfig-mirror. The node works without them, so a failure is left to the report on missing services.
+ */
+function switchOtherServicesScript({ definitions, otherServices }: Project, role: Role): string {
+  const command = (owner: Role, words: string): string => {
+    const shared = definitions[otherRole(owner)]?.profiles ?? [];
+    const own = definitions[owner]?.profiles.filter((profile) => !shared.includes(profile)) ?? [];
+    const names = otherServices
+      .filter(({ profiles }) => profiles.length > 0 && profiles.every((profile) => own.includes(profile)))
+      .map(({ service }) => quote(service));
+    const options = own.map((profile) => `--profile ${quote(profile)}`);
+    return names.length === 0 ? '' : `compose ${options.join(' ')} ${words} ${names.join(' ')} >&2 || :\n`;
+  };
+  return command(otherRole(role), 'stop') + command(role, 'up --detach --no-deps');
 }
 
 /** Null unless the container has been started since the step was planned. A stop must not undo that start. */
@@ -181,8 +202,8 @@ function stopService({ observed, project }: WorkContext, { role, backsUp }: Step
   const stop = stopScript(container);
   if (stop === '') return NOTHING_TO_DO;
   // Once a fenced host has stopped, only the holder file shows which role has its volumes (see owning-role.ts).
-  const lacksHolderFile = project.files.get('role') === '' && !project.files.has(HOLDER_FILE);
-  const recordHolder = lacksHolderFile ? recordHolderScript(observed) : '';
+  const lacksHolderFile = isFence(project.files.get('role')) && !project.files.has(HOLDER_FILE);
+  const recordHolder = lacksHolderFile ? recordHolderScript(project, observed) : '';
   return { script: recordHolder + stop, seconds: 120 };
 }
 
@@ -195,7 +216,10 @@ function restartService(context: WorkContext, step: StepOf<'restart-service'>): 
   const isCrashing = step.replacesFailed === true || observedService(context, role)?.isCrashLooping === true;
   const requireImage = upgrade === null ? '' : requireImageScript(upgrade, isCrashing, step.keepsRelease);
   const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
-  const recordServers = role === 'server' ? recordServersScript(host) : '';
+  // This tells a later run which names of the SAN list came from the inventory.
+  const servers = declaredNames(host).join(' ');
+  const isRecorded = role === 'agent' || project.files.get('servers') === servers;
+  const recordServers = isRecorded ? '' : writeRoleFilesScript(project, { servers });
   let recreate = configure + recordServers + createContainerScript(project, role);
   if (backsUp) {
     if (project.containers.server === null) return NO_SERVER_TO_BACK_UP;
@@ -278,11 +302,6 @@ function createContainerScript({ containers, definitions }: Project, role: Role)
 /** Empty unless the container is up. */
 function stopScript(container: Container | null): string {
   return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
-}
-
-/** Tells a later run which names of the SAN list came from the inventory. */
-export function recordServersScript(host: Host): string {
-  return writeRoleFilesScript({ servers: declaredNames(host).join(' ') });
 }
 
 /** Whether the container was started manually since it was observed. A manual start resets Docker's restart count. */

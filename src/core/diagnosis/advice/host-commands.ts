@@ -2,6 +2,7 @@ import { dockerCommand, type Role } from '#core/fleet/fleet.js';
 import { type Advice, advise } from '#core/operations/advice.js';
 import { APPLY, type HostCommand, type RemedyAction, shellWords } from '#core/operations/remedy.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { inRoleDirectory } from '#core/state/role-directory.js';
 import { enterDirectory } from '#core/text/quoting.js';
 
 // The commands that a remedy has the operator run on a host, for either runtime.
@@ -164,13 +165,11 @@ export function removeRecoveryFiles(host: HostFacts): HostCommand {
 }
 
 function removeFiles(kind: HostCommand['kind'], host: HostFacts, files: readonly string[]): HostCommand {
-  const directory = host.runsUnderSystemd ? '/etc/github-runner' : `${host.host.directory}/fleet-role.d`;
-  return {
-    kind,
-    host: host.name,
-    role: host.host.role,
-    command: `${enterDirectory(directory)} && rm -f ${shellWords(files)}`,
-  };
+  const remove = `rm -f ${shellWords(files)}`;
+  const command = host.runsUnderSystemd
+    ? `${enterDirectory('/etc/github-runner')} && ${remove}`
+    : inRoleDirectory(host.host, host.current, remove);
+  return { kind, host: host.name, role: host.host.role, command };
 }
 
 /**

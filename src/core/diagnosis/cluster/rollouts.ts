@@ -40,12 +40,14 @@ export const inactiveGuards: ClusterDetector = (facts) => {
   // Under systemd, the apply that installs the guards also activates them.
   const awaitsInstallation = ({ runsUnderSystemd, current }: HostFacts): boolean =>
     runsUnderSystemd && current?.hasGuards === false;
-  // A host with a `pendingActivation` is left out, because this run's rollout restarts it.
+  // A host with a `pendingActivation` is left out, because this run's rollout restarts it. So is one with an obstacle,
+  // which no restart removes.
   const hosts = facts.hosts.filter(
     (host) =>
       (isUnguardedServer(host) || isUnguardedAgentContainer(host)) &&
       host.pendingActivation === null &&
       !host.needsManualRestart &&
+      host.current?.obstacle === null &&
       !awaitsInstallation(host),
   );
   if (hosts.length === 0) return [];

@@ -41,12 +41,13 @@ function installGuards({ state }: Facts, host: HostFacts, current: ReachedHost):
 
 /**
  * Without the identity, a server that loses `state.db` would start an empty cluster. Earlier releases did not record it
- * on SQLite, so its absence is not drift, and does not hold up a restart or an upgrade.
+ * on SQLite, so its absence does not hold up a restart or an upgrade, and is drift only in a role volume, to which
+ * those releases never wrote.
  */
 function recordSqliteIdentity({ members, state }: Facts, host: HostFacts, current: ReachedHost): Step | null {
   const { identity } = members;
   if (identity === null || !host.isOnSqlite || !state.observed.isLive) return null;
-  if (isDriftCheck(state.intent) || isNodeOperation(state.intent)) return null;
+  if ((isDriftCheck(state.intent) && current.roleVolume === undefined) || isNodeOperation(state.intent)) return null;
   if (current.clusterId === identity && current.wasOnSqlite) return null;
   return step(host, { action: 'write-identity', identity, onSqlite: true }, "The host has this cluster's datastore.");
 }

@@ -46,7 +46,7 @@ export function keptFileNotes(facts: Facts, hosts: readonly HostFacts[]): readon
   return leftOut.map(({ name, host, isMember }) => {
     const files =
       host.runtime === 'compose'
-        ? `the Compose override and fleet-role.d in ${host.directory}`
+        ? `the Compose override in ${host.directory} and the directory that it mounts`
         : 'the systemd drop-ins and /etc/github-runner';
     const member = isMember ? ' Its etcd member stays too, and counts towards quorum.' : '';
     const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${manualLink('docs/reference/adoption.md#a-host-is-dead')}.`;

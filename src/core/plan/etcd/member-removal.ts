@@ -7,7 +7,7 @@ import { checkMemberRemoval, checkServerRestart } from '../rules/etcd-membership
 import { snapshotFirst } from './snapshot.js';
 
 // Takes a server out of etcd. A removed server that starts again could rejoin or bootstrap a second cluster, so it is
-// fenced first: its role file is emptied, and the guards then keep k3s from starting.
+// fenced first: its role file names no role, and the guards then keep k3s from starting.
 //
 // For example, a healthy server takes three rounds: the drain; a snapshot and the fence; and the removal, which another
 // server carries out. It keeps running until the removal. `planRoleChange` then stops it and gives it its new role.
@@ -32,8 +32,8 @@ export function planMemberRemoval(facts: Facts, host: HostFacts): HostPlan {
 }
 
 /**
- * A lost Compose host may still answer SSH while its containers are down, and its role file can be written without
- * Docker. Such a host cannot report its node name, so other evidence must rule out a mix-up of machines: its identity
+ * A lost Compose host may still answer SSH while its containers are down, and a role file in fleet-role.d can be written
+ * without Docker. Such a host cannot report its node name, so other evidence must rule out a mix-up of machines: its identity
  * file shows that it is a server of this cluster, and every server that stays is healthy.
  */
 function canFenceLostHost({ members, hosts, state }: Facts, host: HostFacts): boolean {
@@ -102,7 +102,7 @@ export function recordIdentity({ members: { identity } }: Facts, host: HostFacts
   return isMissing ? [step(host, { action: 'write-identity', identity })] : [];
 }
 
-/** Empties the role file, so that the guards let k3s start in neither role. A running k3s is not stopped. */
+/** Writes a role file with which the guards let k3s start in neither role. A running k3s is not stopped. */
 export function fence(host: HostFacts): Step {
   return step(host, { action: 'write-role', role: 'nobody' });
 }

@@ -4,6 +4,7 @@ import { PULL_BEFORE_BOOTSTRAP } from '#core/diagnosis/host/installation.js';
 import { listHostsWithOrphanedGuards } from '#core/diagnosis/outage/orphaned-guards.js';
 import { buildClusterConditionNotes, buildHostConditionNotes } from '#core/diagnosis/views/notes.js';
 import { parseK3sVersion } from '#core/fleet/k3s-version.js';
+import { manualLink } from '#core/messages/manual.js';
 import type { Note } from '#core/operations/refusal.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { hostsToContact } from '#core/state/desired.js';
@@ -109,7 +110,7 @@ function keptJoinUrlFileNotes({ desired }: ClusterState, hosts: readonly HostFac
     'restart-pending',
     hosts.filter(({ current }) => current?.needsJoinUrlFile === true && !current.keepsRoleFile),
     (names) =>
-      `fleet-role.d/join-url stays on ${names}, where the server container would otherwise restart with an outdated join URL. Delete the file once the container has been recreated.`,
+      `The file join-url stays in the role directory on ${names}, where the server container would otherwise restart with an outdated join URL. Once the container has been recreated, delete the file: see ${manualLink('docs/reference/hosts.md#delete-the-guards-on-a-host')}.`,
   );
 }
 

@@ -251,6 +251,13 @@ export interface ReachedHost {
   /** The role that the guards allow to start. */
   readonly roleFile: RoleFile;
   /**
+   * Compose: set if the role directory is this Docker volume, and not fleet-role.d. Advice reaches it in a container of
+   * `image`. With `hasStrandedFiles`, fleet-role.d still has files that an apply moves into the volume.
+   */
+  readonly roleVolume?:
+    | { readonly name: string; readonly image: string; readonly hasStrandedFiles: boolean }
+    | undefined;
+  /**
    * The role that fleet-role last wrote, on a host whose role the collection's role controller may swap. The controller
    * changes `roleFile` but not this value, so a difference between the two shows such a swap.
    */
@@ -295,7 +302,7 @@ export interface ReachedHost {
   /** Compose: the running agent container has an older URL than `joinUrl`, and uses it until a rollout recreates it. */
   readonly hasStaleJoinUrl?: boolean;
   /**
-   * Compose: the server container was created with a join URL that has changed since. The file `fleet-role.d/join-url`
+   * Compose: the server container was created with a join URL that has changed since. The file `join-url`
    * overrides that URL at every start, so `remove-guards` leaves the file in place.
    */
   readonly needsJoinUrlFile?: boolean;

@@ -16,6 +16,7 @@ import { commandFor } from '#core/messages/option-names.js';
 import { failed, IDLE, OK, type StepResult } from '#core/operations/step-result.js';
 import type { ReachedHost } from '#core/state/observed/host.js';
 import { valueOr } from '#core/state/observed/known.js';
+import { inRoleDirectory } from '#core/state/role-directory.js';
 import { quote } from '#core/text/quoting.js';
 import { capitalize } from '#core/text/sentences.js';
 import { asUnknown, describeFailure } from '../../remote/command.js';
@@ -23,7 +24,7 @@ import { remoteScript } from '../../remote/script.js';
 import type { ConnectedHost } from '../../runtime.js';
 import { BUILD_SECONDS } from '../image.js';
 import { observe } from '../observe.js';
-import { HOLDER_FILE, otherRole, runInProject } from '../project.js';
+import { HOLDER_FILE, otherRole, type Project, runInProject } from '../project.js';
 import { NO_SPACE, reclaimCommand, runArguments, type StorageContainer } from './helper-container.js';
 import { readLayout, readStorage } from './inspect.js';
 import { writeHolderScript } from './owning-role.js';
@@ -44,34 +45,37 @@ export async function carryVolumes(own: ConnectedHost, role: Role, observed: Rea
   if (holder === null) return carryFromUnknown(own, role, observed);
   // The change was rolled back during its copy, so the data is still in the right place.
   if (holder === role && phase === 'copying') {
-    return withContainer(own, otherRole(role), (container) =>
-      run(own, container, job(container, 'discard') + writeHolderScript(role, null)),
+    return withContainer(own, otherRole(role), (container, project) =>
+      run(own, container, job(container, 'discard') + writeHolderScript(project, role, null)),
     );
   }
-  if (ROLES.some((each) => mayWrite(observed, each))) return refuseRunning(own, phase === 'copied' ? holder : role);
+  if (ROLES.some((each) => mayWrite(observed, each)))
+    return refuseRunning(own, phase === 'copied' ? holder : role, observed);
   if (phase !== 'copied') return copy(own, role, observed);
   // An earlier run has completed its copy. If that was for the other role, the data is copied back afterwards.
-  const published = await withContainer(own, holder, (container) => publish(own, holder, container));
+  const published = await withContainer(own, holder, (container, project) => publish(own, holder, container, project));
   return published.ok && holder !== role ? copy(own, role, observed) : published;
 }
 
 /** Copies the volumes to `role`. The copy is put in place only if k3s cannot have changed the originals meanwhile. */
 async function copy(own: ConnectedHost, role: Role, before: ReachedHost): Promise<StepResult> {
-  return withContainer(own, role, async (container) => {
-    const staged = await run(own, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
+  return withContainer(own, role, async (container, project) => {
+    const stage = writeHolderScript(project, otherRole(role), 'copying') + job(container, 'stage');
+    const staged = await run(own, container, stage);
     if (!staged.ok) return staged;
     const after = await observe(own);
     if (after.kind !== 'reached') return failed(after.message);
     if (after.services.kind === 'unknown') return notCopied(after.services.why);
     if (after.roleFile !== 'nobody' || ROLES.some((each) => mayWrite(after, each) || mayHaveRun(before, after, each)))
       return notCopied('k3s was started meanwhile. Run this again');
-    return publish(own, role, container);
+    return publish(own, role, container, project);
   });
 }
 
 /** Puts a complete copy in place, and sets the originals aside. */
-function publish(own: ConnectedHost, role: Role, container: StorageContainer): Promise<StepResult> {
-  const script = writeHolderScript(role, 'copied') + job(container, 'publish') + writeHolderScript(role, null);
+function publish(own: ConnectedHost, role: Role, container: StorageContainer, project: Project): Promise<StepResult> {
+  const script =
+    writeHolderScript(project, role, 'copied') + job(container, 'publish') + writeHolderScript(project, role, null);
   return run(own, container, script);
 }
 
@@ -87,13 +91,14 @@ function mayHaveRun(before: ReachedHost, after: ReachedHost, role: Role): boolea
 }
 
 /** Something has started k3s despite the fence. Its pods may have written data that is newer than the holder's. */
-function refuseRunning(own: ConnectedHost, role: Role): Promise<StepResult> {
+function refuseRunning(own: ConnectedHost, role: Role, observed: ReachedHost): Promise<StepResult> {
   return withContainer(own, role, async (container) => {
     const stored = await readStorage(own, container, 'list');
     if (stored.kind === 'unknown') return notCopied(stored.why);
     if (stored.value('from-volume').length === 0) return IDLE;
+    const remove = inRoleDirectory(own.host, observed, `rm ${HOLDER_FILE}`);
     return notCopied(
-      `k3s was started despite the fence. Delete ${holderPath(own)} on the host and run this again. ${capitalize(commandFor('status'))} then shows how to restore what is left in ${container.from.source}`,
+      `k3s was started despite the fence. Run "${remove}" on the host, and run this again. ${capitalize(commandFor('status'))} then shows how to restore what is left in ${container.from.source}`,
     );
   });
 }
@@ -109,13 +114,12 @@ function carryFromUnknown(own: ConnectedHost, role: Role, observed: ReachedHost)
         ...observed,
         storage: { holder: otherRole(role), isSeparate: true, phase: null },
       });
+    const write = inRoleDirectory(own.host, observed, `echo ROLE >${HOLDER_FILE}`);
     return notCopied(
-      `${container.from.source} and ${container.to.source} both have volumes, and nothing shows which are newer. Write the role that last ran pods, server or agent, to ${holderPath(own)} on the host, then run this again`,
+      `${container.from.source} and ${container.to.source} both have volumes, and nothing shows which are newer. Run "${write}" on the host, where ROLE is the one that last ran pods, server or agent. Then run this again`,
     );
   });
 }
-
-const holderPath = ({ host }: ConnectedHost): string => `${host.directory}/fleet-role.d/${HOLDER_FILE}`;
 
 /**
  * Calls `work` with the mounts for a change to `role`. If that role's volume is missing, Compose creates it first, and
@@ -124,14 +128,14 @@ const holderPath = ({ host }: ConnectedHost): string => `${host.directory}/fleet
 async function withContainer(
   own: ConnectedHost,
   role: Role,
-  work: (container: StorageContainer) => Promise<StepResult>,
+  work: (container: StorageContainer, project: Project) => Promise<StepResult>,
   mayCreate = true,
 ): Promise<StepResult> {
   const layout = await readLayout(own, role).catch(asUnknown);
   if (layout.kind === 'unknown') return notCopied(layout.why);
   const { container, project } = layout.value;
   if (container === null) return IDLE;
-  if (container.to.state === 'known') return work(container);
+  if (container.to.state === 'known') return work(container, project);
   if (!mayCreate) return notCopied(`Compose did not create the volume ${container.to.source}`);
   const create = `compose up --no-start --no-deps ${quote(project.definitions[role]?.service ?? '')}`;
   const created = await run(own, container, create, BUILD_SECONDS);

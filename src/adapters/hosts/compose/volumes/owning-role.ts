@@ -6,13 +6,13 @@
 import { ROLES, type Role } from '#core/fleet/fleet.js';
 import type { ReachedHost, ServiceObservation } from '#core/state/observed/host.js';
 import type { NodeStorage } from '#core/state/volumes.js';
-import { writeRoleFilesScript } from '../files.js';
-import { HOLDER_FILE, otherRole, type Project } from '../project.js';
+import { HOLDER_FILE, isFence, otherRole, type Project } from '../project.js';
+import { writeRoleFilesScript } from '../role-files.js';
 import { mountChange, storagePlaces } from './mounts.js';
 
 export function observeStorage(project: Project, services: Readonly<Record<Role, ServiceObservation>>): NodeStorage {
   const { files, containers } = project;
-  const [recorded, phase] = files.get('role') === '' ? (files.get(HOLDER_FILE)?.split(' ') ?? []) : [];
+  const [recorded, phase] = isFence(files.get('role')) ? (files.get(HOLDER_FILE)?.split(' ') ?? []) : [];
   // The role that passes a test, unless both or neither do.
   const only = (test: (role: Role) => boolean) => ROLES.find((role) => test(role) && !test(otherRole(role)));
   const mayHaveData = (role: Role): boolean =>
@@ -32,19 +32,19 @@ export function observeStorage(project: Project, services: Readonly<Record<Role,
 }
 
 /** Writes the holder file. The next change of the volumes depends on it, so it is synced to survive a power cut. */
-export function writeHolderScript(holder: Role, phase: NodeStorage['phase']): string {
-  const write = writeRoleFilesScript({ [HOLDER_FILE]: phase === null ? holder : `${holder} ${phase}` });
-  return `${write}sync fleet-role.d fleet-role.d/${HOLDER_FILE} || exit 1\n`;
+export function writeHolderScript(project: Project, holder: Role, phase: NodeStorage['phase']): string {
+  const text = phase === null ? holder : `${holder} ${phase}`;
+  return writeRoleFilesScript(project, { [HOLDER_FILE]: text }, { syncs: true });
 }
 
 /**
  * Records the observed holder. It runs before a fence is written, and before a stop on a host that an earlier release
  * or the operator has fenced.
  */
-export function recordHolderScript({ storage, roleFile, engine }: ReachedHost): string {
+export function recordHolderScript(project: Project, { storage, roleFile, engine }: ReachedHost): string {
   // Without Docker, only the role file that the fence replaces shows where the data is.
-  if (engine !== undefined && roleFile === 'server') return writeHolderScript(roleFile, null);
-  if (storage?.isSeparate && storage.holder !== null) return writeHolderScript(storage.holder, storage.phase);
+  if (engine !== undefined && roleFile === 'server') return writeHolderScript(project, roleFile, null);
+  if (storage?.isSeparate && storage.holder !== null) return writeHolderScript(project, storage.holder, storage.phase);
   // There is nothing to record. A file from an earlier fence would count again under a new one, so it is removed.
-  return roleFile === 'nobody' ? '' : writeRoleFilesScript({ [HOLDER_FILE]: null });
+  return roleFile === 'nobody' ? '' : writeRoleFilesScript(project, { [HOLDER_FILE]: null });
 }

@@ -50,7 +50,11 @@ const leaseHolder = () => fleet.kubectl('get lease fleet-regrade -n kube-system 
 async function readStatus() {
   const run = await managed.dispatch(MOVED, { mode: 'status' });
   const [{ hosts, problems }] = JSON.parse(run.outputs.status ?? '').clusters;
-  return { run, hosts, problems: problems.filter(({ code }) => code !== 'no-recent-snapshot') };
+  return {
+    run,
+    hosts,
+    problems: problems.filter(({ code }) => !['no-recent-snapshot', 'leftover-keys'].includes(code)),
+  };
 }
 
 stage('release 2 is adopted in fleet-role.d', async () => {

@@ -15,16 +15,20 @@ import {
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { hasFlag, replaces } from '../node-flags.js';
 import { adviseOnSettings } from '../tools/advice.js';
+import { COMPOSE_FILES } from '../tools/collection-override.js';
+import { mayBeK3sSetting } from '../tools/collection-settings.js';
 import { PREFIX } from '../variables.js';
 import type { Edit } from './edit.js';
 
 /** Playbooks keep further settings of k3s in variables with such names, whose values fleet-role does not read. */
-const UNREAD_SETTINGS = new RegExp(
-  String.raw`^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${PREFIX}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`,
-);
+const UNREAD_SETTINGS =
+  /^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface)$/;
 
 /** The words in the name of such a variable by which it does not concern a role. */
 const OF_OTHER_ROLE = { server: /agent|worker/, agent: /server|master|etcd/ };
+
+/** The collection passes `disable-network-policy` to its servers unless this variable is true. */
+const NETWORK_POLICY = `${PREFIX}network_policy_enforced`;
 
 interface SettingEdit {
   readonly host: string;
@@ -42,8 +46,10 @@ export function settingEdits(edit: Edit): readonly Warning[] {
   if (edits[0] === undefined) return [];
   const hosts = edits.map(({ host }) => host);
   const variables = [...new Set(edits.flatMap((each) => each.variables))];
+  // Most of the collection's variables count only because they are not known to be harmless.
+  const verb = variables.some((name) => name.startsWith(PREFIX)) ? 'may change' : 'changes';
   const sentences = [
-    `The edit of ${formatList(variables)} changes the k3s settings of ${formatList(hosts)}, which an apply does not write.`,
+    `The edit of ${formatList(variables)} ${verb} the k3s settings of ${formatList(hosts)}, which an apply does not write.`,
   ];
   if (edits.some(({ changesTaint }) => changesTaint))
     sentences.push(
@@ -67,22 +73,27 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   );
   // The text of a template that only Ansible can evaluate stays the same when a variable in it is edited.
   const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
-  const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
+  const names = [...new Set([...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)])];
   const isEdited = (name: string): boolean =>
     textOf(edit.baseInventory.valuesOf(old.name, name)[0]?.written) !==
     textOf(edit.inventory.valuesOf(host.name, name)[0]?.written);
-  const isUnread = (name: string): boolean => UNREAD_SETTINGS.test(name) && !OF_OTHER_ROLE[host.role].test(name);
+  const isUnread = (name: string): boolean =>
+    UNREAD_SETTINGS.test(name) ? !OF_OTHER_ROLE[host.role].test(name) : mayBeK3sSetting(name, host);
   const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
   const variables = [...changed.map(({ variable }) => variable), ...unread];
+  // These lists leave out fleet-role's override, which an apply installs and removes itself.
+  if (host.runtime === 'compose' && old.composeFiles.join() !== host.composeFiles.join()) variables.push(COMPOSE_FILES);
   if (variables.length === 0) return [];
   const flags = changed.map(({ flag }) => flag);
   const written = before.map((each) => ({ ...each, place: placeOf(each) }));
+  const critical = [...listCriticalChanges(flags, after, before.filter(isComparable))];
+  if (unread.includes(NETWORK_POLICY)) critical.push('disable-network-policy');
   return [
     {
       host: host.name,
       variables,
       isDetectable: listDifferingFlags(after, written, written).length > 0,
-      critical: host.role === 'server' ? listCriticalChanges(flags, after, before.filter(isComparable)) : [],
+      critical: host.role === 'server' ? critical : [],
       changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
     },

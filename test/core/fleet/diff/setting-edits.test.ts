@@ -1,6 +1,8 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { checkEdit } from '#core/fleet/diff/check-edit.js';
 import { readFleet } from '#core/fleet/read-fleet.js';
+import { composeFilesTemplate } from '#core/fleet/tools/collection-override.js';
+import { OWN_ADDRESS } from '#core/fleet/tools/collection-settings.js';
 import { commitOf, NO_INPUTS } from '../../../helpers/commit-files.js';
 import { encrypted } from '../../../helpers/playbooks.js';
 import { toolEdit } from '../../../helpers/tool-edit.js';
@@ -86,4 +88,72 @@ test('a new value of an inline Vault variable is an edit, although it cannot be 
   expect(checkEdit(head, base, []).clusters[0].warnings).toContainEqual(
     expect.objectContaining({ code: 'setting-change', hosts: ['n1'] }),
   );
+});
+
+describe("an edit of the collection's variables", () => {
+  const ALL = [...SERVERS, ...AGENTS];
+  const prefixed = (variables: object) => ({
+    all: Object.fromEntries(Object.entries(variables).map(([name, value]) => [`github_runner_cluster_${name}`, value])),
+  });
+  const edit = (variables: object, both = {}) =>
+    warningOf('collection', prefixed(both), prefixed({ ...both, ...variables }));
+
+  test.each([
+    ['network_policy_enforced', true, ALL, ALL],
+    ['cgroup_writable', true, ALL, undefined],
+    ['native_cgroup_writable', true, undefined, ALL],
+    ['tailscale_version', 'v1.104.0', ALL, undefined],
+    ['container_log_max_size', '50m', ALL, undefined],
+    ['kubelet_eviction_available', '5%', ALL, undefined],
+    ['colima_image_maximum_gc_age', '12h', ALL, undefined],
+    ['compose_files', ['own.yml'], ALL, undefined],
+    ['tailscale_join_key', 'zebra', ALL, ALL],
+    ['k3s_cpu_weight', 500, SERVERS, undefined],
+    ['k3s_kube_reserved_cpu', '1', SERVERS, undefined],
+    ['k3s_kube_reserved_memory', '2Gi', SERVERS, SERVERS],
+    ['k3s_system_reserved_memory', '1Gi', SERVERS, ALL],
+    ['etcd_election_timeout', 5000, SERVERS, SERVERS],
+    ['agent_server_url', 'https://n2:6443', AGENTS, AGENTS],
+    ['setting_of_a_later_release', 1, ALL, ALL],
+  ])('names %s, on the hosts that get it', (name, value, underCompose, underSystemd) => {
+    const warning = edit({ [name]: value });
+    expect(warning?.hosts).toEqual(underCompose);
+    if (warning)
+      expect(warning.message).toMatch(`The edit of github_runner_cluster_${name} may change the k3s settings`);
+    expect(warning?.message ?? '').not.toContain('zebra');
+    expect(/must agree on --disable-network-policy\./.test(warning?.message)).toBe(name === 'network_policy_enforced');
+    expect(edit({ [name]: value }, { node_mode: 'native' })?.hosts).toEqual(underSystemd);
+  });
+
+  test('names a variable that is removed, and none that stays', () => {
+    const [kept, removed] = [{ cgroup_writable: true }, { k3s_cpu_weight: 500 }];
+    const { hosts, message } = warningOf('collection', prefixed({ ...kept, ...removed }), prefixed(kept));
+    expect([hosts, message.includes('cgroup')]).toEqual([SERVERS, false]);
+  });
+
+  test.each([
+    { k3s_version: 'v1.34.3-k3s1', native_k3s_sha256: 'a'.repeat(64), allow_k3s_version_jump: true },
+    { voters: 5, max_servers: 7, voter_eligible: true, role_controller: true, regrade: true, headscale_host: 'n2' },
+    { runtime: 'colima', runtime_watchdog: false, colima_memory_gib: 12, vm_priority: false, host_agent: true },
+    { headscale_policy: '{}', mesh_tag: 'tag:a', lan_cidr: '10.0.0.0/24', dns_replicas: 3 },
+    { server_stability_window: 1, server_ready_timeout: 60, etcd_lan_quiet_minutes: 1, record_deployed_version: false },
+  ])('does not name %j', (variables) => {
+    const { valid, warnings } = toolEdit('collection', 'sssaa', 'sssaa', {}, prefixed(variables)).desired.cluster;
+    expect(valid).toBe(true);
+    expect(warnings.map(({ code }) => code)).not.toContain('setting-change');
+  });
+
+  test('names nothing in an adoption, in a move, or when fleet-role is turned off', () => {
+    const settings = { cgroup_writable: true, k3s_cpu_weight: 500 };
+    const off = { all: { ...prefixed({ ...settings, compose_files: ['own.yml'] }).all, fleet_role_enabled: false } };
+    const on = prefixed({ ...settings, compose_files: composeFilesTemplate("['own.yml']"), tls_sans: [OWN_ADDRESS] });
+    expect(warningOf('collection', off, on)).toBeUndefined();
+    expect(warningOf('collection', on, on, 'ssasa')).toBeUndefined();
+    expect(warningOf('collection', on, off)).toBeUndefined();
+    expect(warningOf('collection', on, { all: { ...on.all, fleet_role_enabled: false } })).toBeUndefined();
+  });
+
+  test('does not name a removed variable that is renamed', () => {
+    expect(warningOf('collection', prefixed({ controller: true }), {})).toBeUndefined();
+  });
 });

@@ -81,9 +81,10 @@ function describeUndeclaredFlags(facts: Facts, host: HostFacts): readonly string
   const to = host.host.role;
   if (host.node?.flags === undefined || from === null || from === to) return [];
   // The collection's labels tell its controller whether a host is eligible or pinned, in either role.
-  const flags = [...findUndeclaredRoleFlags(facts, from, to), ...findUndeclaredRoleFlags(facts, to, from)].filter(
-    ({ flag }) => flag !== 'node-label' || host.host.tool !== 'collection',
-  );
+  const flags = [...findUndeclaredRoleFlags(facts, from, to), ...findUndeclaredRoleFlags(facts, to, from)]
+    .filter(({ flag }) => flag !== 'node-label' || host.host.tool !== 'collection')
+    // A Compose host gets the flags of its new role with that role's container. Only its Node outlasts the change.
+    .filter(({ flag }) => host.runsUnderSystemd || flag === 'node-label' || flag === 'node-taint');
   if (flags.length === 0) return [];
   const outcome = host.runsUnderSystemd
     ? `${name} keeps its current values. If they belong to a role, first declare them in the inventory`

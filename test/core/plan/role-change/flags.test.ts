@@ -143,4 +143,16 @@ describe('the Node', () => {
     expect(doubts(toolEdit('k3s-ansible', ...MOVE), none)).toEqual([]);
     expect(doubts(move, pool)).toEqual([]);
   });
+
+  test.each([
+    ['collection', '"--kubelet-arg","kube-reserved=cpu=300m"', []],
+    ['collection', `"--kubelet-arg","kube-reserved=cpu=300m","--node-taint","${TAINT}"`, ['node-taint', 'node-taint']],
+    ['k3s-ansible', '"--kubelet-arg","kube-reserved=cpu=300m"', ['kubelet-arg', 'kubelet-arg']],
+  ] as const)('with %s, servers that have %s differ from the agents in %j', (tool, args, named) => {
+    const [server, agent] = [`["server",${args}]`, '["agent"]'].map((text) => ({ flags: parseNodeArgs(text) }));
+    const input = toolEdit(tool, ...MOVE);
+    const observed = observedBase(input, {}, { n1: server, n2: server, n3: server, n4: agent, n5: agent });
+    const notes = notesOf(makePlan(input, INTENT, observed));
+    expect(notes.map(({ message }) => /differ in (.*?),/.exec(message)?.[1])).toEqual(named);
+  });
 });

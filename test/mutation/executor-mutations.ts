@@ -67,6 +67,13 @@ const LOCK: readonly Mutation[] = [
     test: { file: 'test/adapters/kubernetes/lock/cluster-lock.test.ts', name: 'trusted and on time' },
   },
   {
+    name: "lock: the run goes on without the collection's Lease",
+    file: 'src/engine/reconcile/executor/run-lock.ts',
+    from: "if (waits) this.#outcome.fail({ kind: 'lock-unavailable', reason: obstacle.message });",
+    to: '',
+    test: { file: 'test/engine/reconcile/executor/run-lock.test.ts', name: 'outlasts lock-timeout' },
+  },
+  {
     name: 'lock: the executor ignores its loss',
     file: 'src/engine/reconcile/executor/execute-batch.ts',
     from: 'if (!held.ok) return;',

@@ -55,6 +55,17 @@ test('an agent that has kept a replaced directory fails the fence, and is not gu
   expect(await mac.observe()).toMatchObject({ obstacle: null });
 });
 
+test.each([false, true])(
+  'a host without its entrypoint has no k3s, and can be fenced unless eligible: %s',
+  async (eligible) => {
+    const mac = await createProject({ variables: { voter_eligible: eligible } });
+    mac.sh(`sed -i 's|"/entrypoint"|"/files/entrypoint"|' docker-compose.yml && docker compose up --no-start k3s`);
+    const { services, obstacle } = await mac.observe();
+    expect([services.value.server.state, services.value.agent.state]).toEqual(['absent', 'absent']);
+    expect(obstacle).toEqual(eligible ? expect.stringContaining('entrypoint is missing') : null);
+  },
+);
+
 const roles = `roles:${MOUNT}:ro`;
 const withVariable = {
   services: { k3s: { volumes: [roles], environment: ['FLEET_ROLE_DIR=/other'] }, 'k3s-agent': { volumes: [roles] } },

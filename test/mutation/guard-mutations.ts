@@ -190,7 +190,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
     name: 'the override is not listed when the controller is on',
     file: COMPOSE_FILES,
     from: 'text: `COMPOSE_FILE=${value}`',
-    to: "text: `COMPOSE_FILE=${files.join(':')}`",
+    to: 'text: `COMPOSE_FILE=${value.replace(/:[^:]*$/, "")}`',
     test: composeTest('the override is listed'),
   },
   {

@@ -95,7 +95,7 @@ const VOLUMES: readonly Mutation[] = [
   {
     name: 'volumes: the holder file counts after the new role has started',
     file: 'src/adapters/hosts/compose/volumes/owning-role.ts',
-    from: "files.get('role') === ''",
+    from: "isFence(files.get('role'))",
     to: 'true',
     test: { file: 'test/adapters/hosts/compose/storage.test.ts', name: 'only behind the fence' },
   },

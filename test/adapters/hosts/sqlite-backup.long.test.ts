@@ -30,6 +30,8 @@ const PROJECT = {
   composeError: null,
   env: [],
   files: new Map(),
+  hostFiles: new Map(),
+  roleDirectory: { volume: null, hostPaths: [], obstacle: null },
   definitions: { server: { service: 'k3s', readsVersion: true, words: [] }, agent: null },
   containers: {
     server: {

@@ -103,7 +103,7 @@ export function buildObservation(host: Host, project: Project, probeOutput: stri
 function observeService(project: Project, probe: Probes, role: Role): ServiceObservation {
   const container = project.containers[role];
   const definition = project.definitions[role];
-  const state = classifyService(container, definition, probe[role]);
+  const state = isUninstalled(project, probe) ? 'absent' : classifyService(container, definition, probe[role]);
   const restarts = container?.restarts ?? 0;
   const awaitsRestart = container?.state === 'restarting';
   const regradeLevel = role === 'server' && probe.server.k3s ? parseRegradeLevel(probe.server.regradeLevel) : undefined;
@@ -144,6 +144,16 @@ function observeCriticalFlags(
     return { criticalFlags: parseCriticalFlags(words) };
   if (!script?.enforcesRole) return {};
   return { criticalFlags: parseCriticalFlags([...script.entrypointWords, ...words]), hasEstimatedFlags: true };
+}
+
+/**
+ * The collection keeps its entrypoint in a volume too. After `docker compose down --volumes` or a reset of the virtual
+ * machine, only its playbook can make k3s start again, and that must wait for a fence like any other installation.
+ */
+function isUninstalled(project: Project, probe: Probes): boolean {
+  const all = listContainers(project);
+  const isLacking = ({ role }: Container): boolean => probe[role].lacksEntrypoint && !probe[role].k3s;
+  return project.roleDirectory.volume !== null && all.length > 0 && all.every(isLacking);
 }
 
 /** A container that is up without running k3s is `held`: its guards keep it idle. */
@@ -281,6 +291,10 @@ function explainUnchangeable(host: Host, project: Project, probe: Probes): strin
   // The services are unknown in this case, and that reason already has its own advice.
   if (explainMissedNode(host, project) !== null) return null;
   if (project.roleDirectory.obstacle !== null) return project.roleDirectory.obstacle;
+  if (isUninstalled(project, probe)) {
+    const why = 'Its entrypoint is missing, and the playbook that restores it accepts no fence on an eligible host.';
+    return host.eligible === true ? why : null;
+  }
   const all = listContainers(project);
   const blind = all.find((each) => missesRoleFile(project, probe, each));
   if (blind !== undefined)

@@ -103,6 +103,7 @@ export interface Probe {
   /** The entrypoint has guards, be they fleet-role's or the collection's. */
   readonly enforcesRole: boolean;
   readonly isOwnEntrypoint: boolean;
+  readonly lacksEntrypoint: boolean;
   /** The critical flags in the text of any other entrypoint with guards, as arguments. */
   readonly entrypointWords: readonly string[];
   /** The running container has a k3s configuration file. */
@@ -146,6 +147,7 @@ export function parseProbe(role: Role | 'volume', text: string): Probe {
     lacksRoleFile: lines.includes('unassigned'),
     enforcesRole: lines.includes('obeys'),
     isOwnEntrypoint: lines.includes('own'),
+    lacksEntrypoint: lines.includes('missing'),
     entrypointWords: valuesOf('critical').flatMap((each) => each.split(/ +/)),
     hasConfigFile: lines.includes('configured'),
     splitFlag: SPLIT_FLAGS.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),

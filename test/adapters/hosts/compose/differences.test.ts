@@ -8,8 +8,10 @@ import type { Host } from '#core/fleet/fleet.js';
 const RELEASED = readFileSync('test/compatibility/stored-formats/format-2/node-entrypoint.sh', 'utf8').trimEnd();
 
 function projectOf(lines: string, target = ROLE_MOUNT) {
-  const services = { k3s: { image: 'k3s', command: ['server'], volumes: [{ target }] } };
-  return parseProject({ kind: 'done', stdout: `${lines}\nconfig\n${JSON.stringify({ services })}` });
+  const services = {
+    k3s: { image: 'k3s', command: ['server'], volumes: [{ type: 'bind', source: '/node/fleet-role.d', target }] },
+  };
+  return parseProject({ kind: 'done', stdout: `directory /node\n${lines}\nconfig\n${JSON.stringify({ services })}` });
 }
 
 test.each([

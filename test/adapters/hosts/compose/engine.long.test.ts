@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { parseProject } from '#adapters/hosts/compose/inspect-project.js';
 import { observe } from '#adapters/hosts/compose/observe.js';
-import { recordHolderScript, writeHolderScript } from '#adapters/hosts/compose/volumes/owning-role.js';
+import { compose } from '#adapters/hosts/compose/runtime.js';
 import { command, tryCommand } from '../../../helpers/command.js';
 import { sketchFleet } from '../../../helpers/inventory.js';
 import { isAlive, temporaryFolder } from '../../../helpers/temporary.js';
@@ -18,7 +18,6 @@ const STOPPED = 'Cannot connect to the Docker daemon at unix:///var/run/docker.s
 const STOPPED_29 =
   'failed to connect to the docker API at unix:///var/run/docker.sock; check if the path is correct and if the daemon is running: dial unix /var/run/docker.sock: connect: no such file or directory';
 const CLOSED = 'error during connect: Get "http://docker.sock/v1.47/containers/json?all=1": EOF';
-const OVERRIDE = 'docker-compose.fleet-role.yml';
 const noContext = (name: string) =>
   `Failed to initialize: unable to resolve docker endpoint: context "${name}": context not found: open meta.json: no such file or directory`;
 
@@ -49,10 +48,12 @@ async function createMac({ onTestFinished }: TestContext, options: MacOptions) {
   await program('limactl', 'echo "$@"');
   await program(
     'docker',
-    `case "$*" in ps*) ${ps} ;; *--version) ${version} ;; --host*) ${otherPs} ;; 'context ls'*) echo "${contexts}" ;; esac`,
+    `case "$*" in ps*) ${ps} ;; *--version) ${version} ;; --host*) ${otherPs} ;; 'context ls'*) echo "${contexts}" ;;
+    compose*) cat ${home}/config.json ;; esac`,
   );
   await symlink(sh ?? '/bin/sh', join(bin, 'sh'));
-  for (const tool of ['grep', 'sed', 'tr', 'readlink']) await symlink(onPath(tool), join(bin, tool));
+  for (const tool of ['grep', 'sed', 'tr', 'readlink', 'cat', 'mkdir', 'mv', 'rm', 'sync'])
+    await symlink(onPath(tool), join(bin, tool));
   await write('node/fleet-role.d/role', 'server\n');
   for (const profile of profiles) await write(`.colima/${profile}/colima.yaml`, 'runtime: docker\n');
   const host = sketchFleet('commit', { hosts: { n1: { dir: '~/node' } } }).clusters[0].hosts[0];
@@ -64,9 +65,11 @@ async function createMac({ onTestFinished }: TestContext, options: MacOptions) {
   };
   return {
     bin,
+    home,
     scripts,
     write,
     observe: () => observe({ connection: { run }, host }),
+    execute: (step, observed) => compose.executeStep({ connection: { run }, host }, step, observed, null),
     async listen(path: string) {
       const server = createServer().listen(join(home, path));
       onTestFinished(() => void server.close());
@@ -268,16 +271,18 @@ test("root does not see the user's running Colima as stopped", () => {
 });
 
 test.for([
-  ['a listed override', { '.env': `COMPOSE_FILE=docker-compose.yml:${OVERRIDE}`, [OVERRIDE]: 'fleet-role.d' }, true],
-  ['a mount of its own', { 'compose.yaml': './fleet-role.d:/etc/github-runner' }, true],
-  ['an override that is no longer listed', { '.env': `# COMPOSE_FILE=${OVERRIDE}`, [OVERRIDE]: 'fleet-role.d' }, false],
-])('without an engine, the files show whether a project with %s has guards', async ([, files, hasGuards], context) => {
+  ['fleet-role.d', { type: 'bind', source: 'HOME/node/fleet-role.d' }, true, 'server'],
+  ['a volume', { type: 'volume', source: 'fleet-role' }, true, null],
+  ['nothing', { type: 'volume', source: 'data', target: '/data' }, false, 'server'],
+])('without an engine, Compose shows that the services mount %s', async ([, mount, hasGuards, roleFile], context) => {
   const mac = await createMac(context, { ps: fails(STOPPED), contexts: DEFAULT });
-  for (const [name, text] of Object.entries(files)) await mac.write(`node/${name}`, `${text}\n`);
-  expect(await mac.observe()).toMatchObject({ engine: { state: 'stopped' }, hasGuards });
+  const config = { services: { k3s: { command: 'server', volumes: [{ target: '/etc/github-runner', ...mount }] } } };
+  await mac.write('config.json', JSON.stringify(config).replace('HOME', mac.home));
+  expect(await mac.observe()).toMatchObject({ engine: { state: 'stopped' }, hasGuards, roleFile, obstacle: null });
 });
 
 test('a fence without an engine records that the server has the volumes', async (context) => {
   const mac = await createMac(context, { ps: fails(STOPPED), contexts: DEFAULT });
-  expect(recordHolderScript(await mac.observe())).toBe(writeHolderScript('server', null));
+  expect(await mac.execute({ action: 'write-role', role: 'nobody' }, await mac.observe())).toEqual({ ok: true });
+  expect(await readFile(join(mac.home, 'node/fleet-role.d/volumes'), 'utf8')).toBe('server\n');
 });

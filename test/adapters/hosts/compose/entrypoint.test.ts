@@ -19,13 +19,13 @@ const DOCKER = 'docker() { [ "$1$2" = inspect--format ] || cat "$1.answer"; }';
 async function composeHost({ script, running = '/entry', defined = running, server = {}, env = '' }) {
   const dir = await temporaryFolder('compose-entrypoint');
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const volumes = [{ target: '/etc/github-runner' }];
+  const volumes = [{ type: 'bind', source: `${dir}/fleet-role.d`, target: '/etc/github-runner' }];
   const container = {
     id: 'a1',
     name: '/k3s',
     state: 'running',
     restarts: 0,
-    mounts: [{ Source: dir, Destination: '/etc/github-runner' }],
+    mounts: [{ Source: `${dir}/fleet-role.d`, Destination: '/etc/github-runner' }],
     command: [running, 'agent'],
     environment: {},
   };

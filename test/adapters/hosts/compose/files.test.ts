@@ -7,9 +7,9 @@ import {
   classifyManagedFiles,
   installOverrideScript,
   removeManagedFilesScript,
-  writeRoleFilesScript,
 } from '#adapters/hosts/compose/files.js';
 import { inspectScript, parseProject } from '#adapters/hosts/compose/inspect-project.js';
+import { writeRoleFilesScript } from '#adapters/hosts/compose/role-files.js';
 import { OVERRIDE } from '#core/fleet/tools/collection-override.js';
 import { sketchFleet } from '../../../helpers/inventory.js';
 import { temporaryFolder } from '../../../helpers/temporary.js';
@@ -17,7 +17,7 @@ import { temporaryFolder } from '../../../helpers/temporary.js';
 const ENV = 'K3S_TOKEN=secret\nCOMPOSE_FILE=/project/docker-compose.yml:/project/extra.yml\n';
 
 /** A project directory after adoption. The scripts run in a real shell, where any call of docker fails. */
-async function adoptedProject(variables = {}, env = ENV) {
+async function adoptedProject(variables = {}, env = ENV, volume = null) {
   const dir = await temporaryFolder('compose-files');
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const host = sketchFleet('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0]?.hosts[0];
@@ -29,9 +29,10 @@ async function adoptedProject(variables = {}, env = ENV) {
   writeFileSync(join(dir, '.env'), env, { mode: 0o600 });
   const service = (name: string) => ({ service: name, entrypoint: '', volumes: [] });
   const definitions = { server: service('k3s'), agent: service('k3s-agent') };
-  sh(`compose() { cat ${OVERRIDE}; }\n${installOverrideScript({ ...inspect(), definitions })}`);
+  const roleDirectory = { ...inspect().roleDirectory, volume };
+  sh(`compose() { cat ${OVERRIDE}; }\n${installOverrideScript({ ...inspect(), definitions, roleDirectory })}`);
   sh(
-    writeRoleFilesScript({
+    writeRoleFilesScript(inspect(), {
       role: 'server',
       'join-url': 'https://n2:6443',
       servers: 'n1',
@@ -95,16 +96,29 @@ test.each([
   { inContainer: '', kept: [] },
 ])('controller off keeps $kept for a server container with the URL $inContainer', async ({ inContainer, kept }) => {
   const { dir, host, sh, inspect } = await adoptedProject();
-  const server = { joinUrl: inContainer, mounts: [{ Destination: '/etc/github-runner' }] };
+  const server = {
+    joinUrl: inContainer,
+    mounts: [{ Source: `${dir}/fleet-role.d`, Destination: '/etc/github-runner' }],
+  };
   const project = () => ({ ...inspect(), containers: { server, agent: null } });
   sh(removeManagedFilesScript(host, project()));
   expect(readdirSync(join(dir, 'fleet-role.d'))).toEqual(kept);
   expect(classifyManagedFiles(host, project())).toBe('none');
 });
 
-test("in the collection's project, the mount is written as its playbook will write it", async () => {
-  const { read } = await adoptedProject({}, `${ENV}K3S_CONTAINER_NAME=github-runner-k3s\n`);
-  const shipped = readFileSync(new URL(`../../../test-fleet/tools/collection/${OVERRIDE}`, import.meta.url), 'utf8');
-  const { regrade, ...nodes } = parse(shipped).services;
-  expect(parse(read(OVERRIDE)).services).toEqual(nodes);
-});
+test.each([
+  { folder: 'collection', volume: { key: 'fleet-role', name: 'github-runner_fleet-role' } },
+  { folder: 'collection/release-2', volume: null },
+])(
+  "in the collection's project, the mount is written as the playbook in $folder will write it",
+  async ({ folder, volume }) => {
+    const { read } = await adoptedProject({}, `${ENV}K3S_CONTAINER_NAME=github-runner-k3s\n`, volume);
+    const shipped = parse(
+      readFileSync(new URL(`../../../test-fleet/tools/${folder}/${OVERRIDE}`, import.meta.url), 'utf8'),
+    );
+    const { regrade, ...nodes } = shipped.services;
+    const written = parse(read(OVERRIDE));
+    expect(written.services).toEqual(nodes);
+    expect(Object.keys(written.volumes ?? {})).toEqual(Object.keys(shipped.volumes ?? {}));
+  },
+);

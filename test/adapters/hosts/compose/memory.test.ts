@@ -67,7 +67,7 @@ test('a second observation has the same result with fewer Docker commands, and s
 test.each([
   ['.env', { '.env': 'K3S_TOKEN=two\n' }, LISTS],
   ['a Compose file', { 'docker-compose.yml': 'services: []\n' }, LISTS],
-  ['the list of Compose files', { 'docker-compose.fleet-role.yml': '' }, LISTS],
+  ['the list of Compose files', { 'docker-compose.extra.yml': '' }, LISTS],
   ['the container', { 'ps.answer': 'b2\n', 'inspect.answer': container('b2') }, EVERYTHING],
 ])('Docker is asked again after a change of %s', async (_, files, calls) => {
   const { look, write } = await composeHost();

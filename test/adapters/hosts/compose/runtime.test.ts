@@ -63,7 +63,12 @@ test.each([
     result: { ok: false, reason: expect.stringContaining('does not see the change') },
   },
 ])('a fence counts only if the container sees it: the container $container', async ({ docker, result }) => {
-  const { execute } = await server(docker);
+  const mounts = `[{"Source":"'$PWD'/fleet-role.d","Destination":"/etc/github-runner"}]`;
+  const { execute } = await server(`case "$*" in
+    'inspect --type container '*) echo 'container {"id":"a1","name":"/k3s","image":"k3s","imageName":"k3s","state":"running","command":["agent"],"environment":{},"mounts":${mounts}}' ;;
+    *State.Status*) echo running ;;
+    'exec k3s '*) ${docker} ;;
+  esac`);
   expect(await execute({ action: 'write-role', role: 'nobody' })).toEqual(result);
 });
 
@@ -101,6 +106,7 @@ test('the stop before a migration to etcd backs up the stopped datastore', async
 
 describe('with etcd over the LAN', () => {
   const DOCKER = `case "$*" in
+    *'cat /etc/github-runner/join-url') cat fleet-role.d/join-url ;;
     *'config --no-interpolate'*) echo '{"services":{"k3s":{"command":"server"},"k3s-agent":{"command":"agent"}}}' ;;
     'inspect --type container '*) echo 'container {"id":"a1","name":"/k3s","imageName":"k3s","state":"exited","command":["server"],"environment":{}}' ;;
   esac`;

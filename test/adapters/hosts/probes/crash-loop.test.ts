@@ -48,7 +48,10 @@ async function underCompose(step: object, exits: readonly number[]) {
     composeError: null,
     env: [],
     files: new Map(),
-    definitions: { server: { service: 'k3s', words: [] }, agent: { service: 'k3s-agent' } },
+    hostFiles: new Map(),
+    roleDirectory: { volume: null, hostPaths: [], obstacle: null },
+    otherServices: [],
+    definitions: { server: { service: 'k3s', words: [], profiles: [] }, agent: { service: 'k3s-agent', profiles: [] } },
     containers: { server: null, agent: null },
   });
   const run = async (script: string) => {

@@ -71,7 +71,7 @@ stage('no member is removed while its container misses the fence', async () => {
   await machine.run('su fleet', `cd ${DIRECTORY} && mv fleet-role.d mounted && cp -a mounted fleet-role.d`);
   const run = await managed.dispatch(MOVED);
   expect(run.exitCode, describeRun(run)).toBe(1);
-  expect.soft(unwrapped(run.log)).toContain('does not see the change to fleet-role.d/role');
+  expect.soft(unwrapped(run.log)).toContain('does not see the change to the file role');
   expect(await fleet.voters()).toEqual(HOSTS);
   await machine.run(`docker restart ${CONTAINERS.server}`);
   await fleet.until('mini-3 serves the API', async () => (await fleet.kubectl('get --raw /readyz', 'mini-3')) === 'ok');

@@ -29,7 +29,10 @@ export async function readRoleFile(machine: Machine, name: string): Promise<stri
 
 /** The names of the Compose services that have a running container, sorted. */
 export async function runningServices(machine: Machine): Promise<readonly string[]> {
-  const names = await machine.run(`docker ps --format '{{.Label "com.docker.compose.service"}}'`);
+  // A temporary container inherits the service's label from its image, but lacks this one.
+  const names = await machine.run(
+    `docker ps --filter label=com.docker.compose.config-hash --format '{{.Label "com.docker.compose.service"}}'`,
+  );
   return names.split('\n').filter(Boolean).sort();
 }
 

@@ -108,7 +108,8 @@ stage('one apply repairs the fleet, which keeps its identity and restarts nothin
   expectResult(await managed.dispatch(MOVED), 'applied');
   expect.soft(await restartedSince(fleet, TOOL, before)).toEqual([]);
   expect.soft(await onServers('cluster')).toEqual(identities);
-  expect.soft(await onServers('join-url')).toEqual(Array(3).fill(expect.stringMatching(/^https:/)));
+  // Only this file keeps the first server from bootstrapping again.
+  expect.soft(await readRoleFile(fleet.machine('mini-1'), 'join-url')).toMatch(/^https:..mini-2/);
   for (const name of SERVERS) expect([await clusterUid(name), await fleet.voters(name)], name).toEqual([uid, SERVERS]);
   for (const machine of fleet.machines.values()) await expectOverride(machine);
 

@@ -73,6 +73,10 @@ export function stopEngine(state: State, name: string): State {
   return withMachine(state, name, { at: 'cut', engine: 'stopped' });
 }
 
+export function withRoleVolumes(state: State): State {
+  return Object.keys(state.machines).reduce((next, name) => withMachine(next, name, { hasRoleVolume: true }), state);
+}
+
 export function hangEngine(state: State, name: string): State {
   return withMachine(state, name, { engine: 'hung' });
 }

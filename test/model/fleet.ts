@@ -39,6 +39,8 @@ export interface Machine {
   readonly systemd?: boolean;
   /** The Docker engine cannot be used. A stopped one has taken k3s with it, whereas k3s keeps running in a hung one. */
   readonly engine?: 'stopped' | 'hung' | undefined;
+  /** The role directory is a Docker volume, which cannot be read or written while the engine is down. */
+  readonly hasRoleVolume?: boolean;
   /** `docker compose down` has removed the k3s containers. */
   readonly isTakenDown?: boolean;
   /** A new or wiped Mac has no Compose project yet, so fleet-role can write nothing there. */

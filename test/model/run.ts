@@ -212,7 +212,14 @@ function withoutEngine(host: ReachedHost, state: EngineFault['state']): ReachedH
   const unread = unknown(`Docker is ${state}`);
   const engine = { state, product: 'Colima', command: state === 'hung' ? 'colima restart' : 'colima start' } as const;
   const volume = { datastore: unread, tombstone: unread, hasUnmigratedSqlite: false };
-  return { ...host, ...UNINSPECTED, engine, services: unread, ...volume };
+  const files = host.roleVolume && {
+    roleFile: null,
+    clusterId: null,
+    wasOnSqlite: false,
+    recovery: undefined,
+    joinUrl: '',
+  };
+  return { ...host, ...UNINSPECTED, engine, services: unread, ...volume, ...files };
 }
 
 function withoutContainers(host: ReachedHost, role: Role): ReachedHost {
@@ -271,6 +278,7 @@ function observeNode(state: State, name: string): ReachedHost {
     ...(machine.lacksServices && { missingServices: { names: ['runner'], command: 'docker compose up -d runner' } }),
     hasGuards: !machine.lacksGuards,
     roleFile: machine.roleFile,
+    roleVolume: machine.hasRoleVolume ? { name: 'roles', image: 'node', hasStrandedFiles: false } : undefined,
     managedFiles: machine.roleFile !== null || (machine.systemd && !machine.lacksGuards) ? 'own' : 'none',
     joinUrl: machine.join === '' ? '' : `https://${machine.join}:6443`,
     nodeName: hostnameOf(state, name),
@@ -403,9 +411,10 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'remove-guards':
       return onHost(() => withMachine(state, name, UNMANAGED));
     case 'write-role': {
-      // The role file is on the host itself, so it needs no Docker.
+      // A role file in fleet-role.d needs no Docker.
       const written = withMachine(state, name, { roleFile: step.role });
-      return machine.engine !== undefined || machine.death === 'broken engine' ? written : onHost(() => written);
+      if (machine.engine === undefined && machine.death !== 'broken engine') return onHost(() => written);
+      return machine.hasRoleVolume ? { failed: 'Docker is down' } : written;
     }
     case 'write-join-url': {
       const join = parseJoinUrl(step.url)?.host ?? '';

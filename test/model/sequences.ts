@@ -81,6 +81,7 @@ export function worldOf(
     [mesh, 'on a mesh', (state) => withTlsSan({ ...state, isOnMesh: true }, servers[0])],
     [agentToken, 'with an agent token', (state) => ({ ...state, hasAgentToken: true })],
     [systemd, 'under systemd', (state) => named('-').reduce(events.wipe, state)],
+    [!systemd && roles.length % 2 === 1, 'with role volumes', events.withRoleVolumes],
     [sqlite && servers.length === 1, 'on SQLite', (state) => events.onSqlite(state, 'n1')],
     [virtual && systemd, 'behind a load balancer', events.behindLoadBalancer],
     [

@@ -186,6 +186,14 @@ const COMPOSE_ROWS: readonly Mutation[] = [
     test: composeTest('the override is listed'),
   },
   {
+    row: 11,
+    name: 'the override mounts fleet-role.d in a project with the volume',
+    file: COMPOSE_FILES,
+    from: 'volume?.key ??',
+    to: '',
+    test: composeTest("in the collection's project"),
+  },
+  {
     row: 12,
     name: 'the override is not listed when the controller is on',
     file: COMPOSE_FILES,

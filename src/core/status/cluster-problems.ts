@@ -6,7 +6,8 @@ import { findOutdatedSettings } from '#core/diagnosis/cluster/settings.js';
 import { findAgentsAhead, findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
 import { finding, findingToAdvice } from '#core/diagnosis/finding.js';
 import { diagnoseCluster } from '#core/diagnosis/views/status.js';
-import { APPLY, STATUS } from '#core/operations/remedy.js';
+import { optionValue } from '#core/messages/option-names.js';
+import { APPLY, quoteCommands, STATUS } from '#core/operations/remedy.js';
 import { badReleaseNotes } from '#core/plan/restart/maintenance/bad-release.js';
 import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
 import type { Facts } from '#core/state/facts.js';
@@ -97,9 +98,10 @@ function checkApplyRecord({ members, state }: Facts, { lastApplied }: ClusterRea
   return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
 }
 
-/** For a cluster with fleet-role enabled, reports either that it is not adopted yet, or that guards are inactive. */
+/** Reports that the cluster is not adopted yet, that guards are inactive, or that turning off has left files behind. */
 function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings): readonly Fault[] {
-  if (!enabled || lastApplied.state === 'unknown') return [];
+  if (lastApplied.state === 'unknown') return [];
+  if (!enabled) return checkFilesAfterTurningOff(facts);
   const guardWarnings = checkInactiveGuards(facts);
   const isAdoptionRecorded = lastApplied.state === 'found';
   // A first apply installs the guards, but records the adoption only once they are active, which may take a rollout.
@@ -112,6 +114,14 @@ function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings):
   // The adoption installs the guards, so this warning replaces those about them.
   const advice = findingToAdvice(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY));
   return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
+}
+
+function checkFilesAfterTurningOff({ hosts, isAdopted }: Facts): readonly Fault[] {
+  const affected = isAdopted ? [] : hosts.filter(({ current }) => current?.managedFiles === 'own');
+  if (affected.length === 0) return [];
+  // An apply contacts the hosts of a disabled cluster only if its base enables fleet-role.
+  const message = `fleet-role is turned off, but its files remain on ${listOf(affected)}. To remove them, run ${quoteCommands(APPLY)} with ${optionValue('base-ref', 'COMMIT')}, where COMMIT is the last one that enables fleet-role.`;
+  return [warning('pending-change', namesOf(affected), message)];
 }
 
 /**

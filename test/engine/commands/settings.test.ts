@@ -6,7 +6,7 @@ test('a setting is reported from its pull request until the form has brought it'
   const { on, session, set, standIn } = await settingsOwner();
   const { plan, apply } = await set('agent', '--kubelet-arg max-pods=200');
   for (const job of [plan, apply]) {
-    expect(job.check.title).toBe('No role changes. The edited k3s settings need a step after the apply.');
+    expect(job.check.title).toBe('No role changes. The edited k3s settings may need a step after the apply.');
     expect(textOf(job)).toMatch(/extra_agent_args .* of mini4 and mini5.*mode: restart, only-outdated: true/);
   }
 

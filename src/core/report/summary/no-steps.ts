@@ -144,7 +144,7 @@ function explainNeedlessRejoin(_report: RunReport, { healthyRejoinTarget }: Clus
 
 function explainSettingChange(_report: RunReport, { cluster }: ClusterPlan): string | null {
   if (!cluster.warnings.some(({ code }) => code === 'setting-change')) return null;
-  return 'No role changes. The edited k3s settings need a step after the apply.';
+  return 'No role changes. The edited k3s settings may need a step after the apply.';
 }
 
 /** It names what was compared, because the inventory declares much that fleet-role cannot see on the hosts. */

@@ -44,8 +44,7 @@ export async function lastArguments(machine: Machine, role: Role): Promise<strin
 /** Waits until the entrypoint of this role's container idles for this reason, and asserts that no k3s runs there. */
 export async function expectToIdle(machine: Machine, role: Role, reason: string): Promise<void> {
   const container = CONTAINERS[role];
-  const lastStart = `docker logs --since $(docker inspect --format '{{.State.StartedAt}}' ${container}) ${container}`;
-  const log = () => machine.run(`sleep 1; ${lastStart} 2>&1`);
+  const log = () => machine.run(`sleep 1; docker logs --tail 1 ${container} 2>&1`);
   await until(`${container} idles on ${machine.name}`, async () => (await log()).includes('blocked:'), 180_000);
   expect(await log()).toContain(`blocked: ${reason}`);
   expect(await machine.run(`docker top ${container}`)).not.toContain(`k3s ${role}`);

@@ -83,6 +83,20 @@ async function engineCommand(): Promise<string> {
   return problem?.commands[0]?.command ?? '';
 }
 
+/** The entrypoint was in a volume, and only the playbook restores it. That is safe once the first server is fenced. */
+async function reinstall([command]: readonly FixCommand[]): Promise<void> {
+  const mac = fleet.machine(MAC);
+  if ((await roleFile(mac, TOOL)) === null) {
+    // This run is refused after it has written the fence.
+    const { stdout, stderr } = await user.run([...split(command.command).slice(1), '--yes']);
+    expect(await roleFile(mac, TOOL), stdout + stderr).toBe('');
+    return;
+  }
+  await fleet.provision(MAC, {});
+  await expectToIdle(mac, 'server', 'role mismatch');
+  await follow(command);
+}
+
 stage('a hung engine is restarted', async () => {
   const mac = fleet.machine(MAC);
   await mac.run('kill -STOP $(systemctl show -p MainPID --value docker)');
@@ -127,10 +141,11 @@ if (isFullSuite) {
       expect(commands, problem.message).not.toEqual([]);
       followed.push(problem.code);
       const before = problem.code === 'missing-services' ? await k3sContainers() : undefined;
-      for (const each of commands) await follow(each);
+      if (problem.code === 'not-provisioned') await reinstall(commands);
+      else for (const each of commands) await follow(each);
       if (before !== undefined) expect(await k3sContainers()).toEqual(before);
     }
-    expect(followed).toEqual(expect.arrayContaining(['needs-rejoin', 'restart-pending', 'missing-services']));
+    expect(followed).toContain('not-provisioned');
     expect(codesOf(await status()).filter((code) => code !== 'no-recent-snapshot')).toEqual([]);
     expect(await fleet.voters()).toEqual(['mini-1', 'mini-2', 'mini-3']);
 

@@ -35,6 +35,7 @@ const CPU_BOUND: Readonly<Record<string, number>> = {
   'move-ansible': 133,
   cli: 116,
   'init-cli': 115,
+  'role-directory': 100,
   'whole-role-compose': 99,
   workflow: 78,
   'init-ansible': 59,

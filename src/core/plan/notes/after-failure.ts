@@ -63,7 +63,8 @@ function describeNode({ members }: Facts, { node }: HostFacts, works: Works): st
 }
 
 function describeFence(host: HostFacts): string {
-  return host.isFenceEnforced
+  // `isFenceEnforced` concerns only the server.
+  return host.isFenceEnforced && host.service('agent')?.guarded !== false
     ? 'It is fenced, so k3s cannot start there.'
     : 'It is fenced, but its guards are not active, so k3s can still start there.';
 }

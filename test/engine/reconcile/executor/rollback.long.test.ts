@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { known } from '#core/state/observed/known.js';
 import { applyToModel } from '../../../model/apply.js';
 import { advance } from '../../../model/clients.js';
 import { stop } from '../../../model/events.js';
@@ -105,6 +106,17 @@ test('a failed run does not say that k3s cannot start where no guard enforces th
   const start = stop(withMachine(fleetOf(MOVE), 'n3', { guarded: false }), 'n3');
   const { plan } = await applyToModel(MOVE, { start, failing: 'restart-service', onWait: advance });
   const note = plan.notes.find(({ code, hosts }) => code === 'node-state' && hosts.includes('n3'));
+  expect(note?.message).toContain('its guards are not active, so k3s can still start there');
+});
+
+test('nor does it say so if only the container of the agent ignores the fence', async () => {
+  const distort = (observed) => {
+    const host = observed.hosts.get('n4');
+    const services = known({ ...host.services.value, agent: { ...host.services.value.agent, guarded: false } });
+    return { ...observed, hosts: new Map(observed.hosts).set('n4', { ...host, services }) };
+  };
+  const { plan } = await applyToModel(MOVE, { distort, failing: 'prepare-service', onWait: advance });
+  const note = plan.notes.find(({ code, hosts }) => code === 'node-state' && hosts.includes('n4'));
   expect(note?.message).toContain('its guards are not active, so k3s can still start there');
 });
 

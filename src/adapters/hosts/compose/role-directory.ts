@@ -40,34 +40,41 @@ export interface Layout extends Pick<Project, 'containers' | 'override' | 'volum
 type Mount = Definition['volumes'][number];
 
 export function locateRoleDirectory(layout: Layout): RoleDirectory {
-  const { definitions, override, projectPaths } = layout;
-  const hostPaths = projectPaths.map((path) => posix.join(path, HOST_DIRECTORY));
-  const mounts = definitions.flatMap(({ volumes }) =>
-    volumes.filter(({ target = '/' }) => isWithin(target, ROLE_MOUNT)),
-  );
-  const suitable = findSuitableVolume(layout);
+  const mounts = layout.definitions
+    .flatMap(({ volumes }) => volumes)
+    .filter(({ target = '/' }) => isWithin(target, ROLE_MOUNT));
+  const [first] = mounts;
   // The playbook replaces our override with its own, so ours must not mount anything else in the meantime.
-  const isOverrideOutdated = override === 'own' && hasCollectionVolumes(layout);
-  const [mount] = isOverrideOutdated ? [] : mounts;
-  const declaredKey = mount?.type === 'volume' ? mount.source : undefined;
-  const key = mount === undefined ? suitable : declaredKey;
-  const volume = key === undefined ? null : { key, name: nameOf(layout, key) };
-
-  const isSupported = ({ type, source = '', target, volume: options }: Mount): boolean => {
-    if (target !== ROLE_MOUNT || options?.subpath) return false;
-    if (type !== 'volume') return mount?.type !== 'volume' && hostPaths.includes(source);
-    const { driver = 'local', driver_opts } = layout.declaredVolumes[source] ?? {};
-    return source === key && !nameOf(layout, key).includes('$') && driver === 'local' && driver_opts === undefined;
+  const isOverrideOutdated = layout.override === 'own' && hasCollectionVolumes(layout);
+  let key = first?.type === 'volume' ? first.source : undefined;
+  if (first === undefined || isOverrideOutdated) key = findSuitableVolume(layout);
+  return {
+    volume: key === undefined ? null : { key, name: nameOf(layout, key) },
+    hostPaths: listHostPaths(layout),
+    obstacle: explainMounts(layout, mounts) ?? explainRedirection(layout),
   };
-  let obstacle = explainRedirection(layout);
-  if (!mounts.every(isSupported)) {
-    const seen = new Set(mounts.map(({ source, type, target }) => `${source ?? type} at ${target}`));
-    obstacle = `The Compose files mount ${[...seen].join(' and ')}, so fleet-role cannot write what k3s reads in ${ROLE_MOUNT}. ${MOUNT_FIX}`;
-  }
-  const unmounted = definitions.find(({ volumes }) => !volumes.some(({ target }) => target === ROLE_MOUNT));
-  if (override !== null && unmounted !== undefined)
-    obstacle ??= `With ${OVERRIDE}, the service ${unmounted.service} mounts nothing at ${ROLE_MOUNT}, so k3s would not read the role file. ${MOUNT_FIX}`;
-  return { volume, hostPaths, obstacle };
+}
+
+const listHostPaths = ({ projectPaths }: Layout): readonly string[] =>
+  projectPaths.map((path) => posix.join(path, HOST_DIRECTORY));
+
+/** Why these mounts, which are at or below `ROLE_MOUNT`, are not one role directory; null if they are. */
+function explainMounts(layout: Layout, mounts: readonly Mount[]): string | null {
+  const seen = [...new Set(mounts.map(({ source, type, target }) => `${source ?? type} at ${target}`))];
+  if (seen.length > 1 || !mounts.every((mount) => isSupported(layout, mount)))
+    return `The Compose files mount ${seen.join(' and ')}, so fleet-role cannot write what k3s reads in ${ROLE_MOUNT}. ${MOUNT_FIX}`;
+  // Without an override, fleet-role writes one that adds the mount.
+  const unmounted = layout.definitions.find(({ volumes }) => !volumes.some(({ target }) => target === ROLE_MOUNT));
+  if (layout.override === null || unmounted === undefined) return null;
+  return `With ${OVERRIDE}, the service ${unmounted.service} mounts nothing at ${ROLE_MOUNT}, so k3s would not read the role file. ${MOUNT_FIX}`;
+}
+
+/** A volume with a driver or its options may be a tmpfs or a share, and fleet-role would create it without them. */
+function isSupported(layout: Layout, { type, source = '', target, volume }: Mount): boolean {
+  if (target !== ROLE_MOUNT || source === '' || volume?.subpath) return false;
+  if (type !== 'volume') return listHostPaths(layout).includes(posix.resolve(layout.projectPaths[0] ?? '/', source));
+  const { driver = 'local', driver_opts } = layout.declaredVolumes[source] ?? {};
+  return !nameOf(layout, source).includes('$') && driver === 'local' && driver_opts === undefined;
 }
 
 function hasCollectionVolumes({ belongsToCollection, declaredVolumes }: Layout): boolean {
@@ -102,9 +109,13 @@ const roleMountOf = ({ mounts }: Container): Container['mounts'][number] | undef
   mounts.find(({ Destination }) => Destination === ROLE_MOUNT);
 
 /** Docker Desktop reports a source under a prefix of its own, such as /host_mnt. */
-export function mountsHostDirectory({ roleDirectory }: Project, container: Container): boolean {
+function mountsHostDirectory({ roleDirectory }: Project, container: Container): boolean {
   const source = roleMountOf(container)?.Source ?? '';
   return roleDirectory.hostPaths.some((path) => source.endsWith(path));
+}
+
+export function isHostDirectoryMounted(project: Project): boolean {
+  return listContainers(project).some((each) => mountsHostDirectory(project, each));
 }
 
 /** Whether the container reads the role directory. It keeps the mounts with which it was created. */

@@ -16,7 +16,7 @@ import {
   ROLE_MOUNT,
   SHARED_FILES,
 } from './project.js';
-import { isContainerMounted, mountsHostDirectory } from './role-directory.js';
+import { isContainerMounted, isHostDirectoryMounted } from './role-directory.js';
 import { HELPER_OPTIONS } from './volumes/helper-container.js';
 
 /** The new text of each file. Null removes the file. */
@@ -90,8 +90,7 @@ export function writeRoleFilesScript(project: Project, files: RoleFiles, { syncs
 helper "$source:${ROLE_MOUNT}" -c ${quote(`cd ${ROLE_MOUNT} && ${editCommands(files, syncs)}`)} || exit 1\n`;
   // A container from before the volume still reads fleet-role.d, and the playbook copies from there what the volume
   // lacks. So the two files are kept up to date there until the playbook deletes that directory.
-  const isHostDirectoryInUse =
-    project.hostFiles.size > 0 || listContainers(project).some((each) => mountsHostDirectory(project, each));
+  const isHostDirectoryInUse = project.hostFiles.size > 0 || isHostDirectoryMounted(project);
   return defineFunctions(project) + write + (isHostDirectoryInUse ? writeOnHostScript(shared) : '') + readBack;
 }
 

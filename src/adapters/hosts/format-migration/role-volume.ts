@@ -5,8 +5,8 @@
 // cluster's identity behind. Such a file is *stranded*: fleet-role still believes it, but no container reads it.
 
 import type { Host } from '#core/fleet/fleet.js';
-import { HOST_DIRECTORY, isFence, listContainers, type Project, SHARED_FILES } from '../compose/project.js';
-import { mountsHostDirectory } from '../compose/role-directory.js';
+import { HOST_DIRECTORY, isFence, type Project, SHARED_FILES } from '../compose/project.js';
+import { isHostDirectoryMounted } from '../compose/role-directory.js';
 import { fenceText, writeOnHostScript, writeRoleFilesScript } from '../compose/role-files.js';
 
 /** The stranded files that only fleet-role writes. They are moved before any write, so the volume has none that is newer. */
@@ -23,7 +23,7 @@ export function moveToVolumeScript(host: Host, project: Project): string {
   // fenced: an unfinished role change may have moved its data to the other role.
   const moved = Object.fromEntries([...[...hostFiles].filter(([name]) => !files.has(name)), ...stranded]);
   if (isFence(hostFiles.get('role'))) moved.role = fenceText(host);
-  const isStillMounted = listContainers(project).some((each) => mountsHostDirectory(project, each));
+  const isStillMounted = isHostDirectoryMounted(project);
   const removed = (isStillMounted ? stranded : [...hostFiles]).map(([name]) => [name, null]);
   const removeDirectory = isStillMounted ? '' : `rmdir ${HOST_DIRECTORY} 2>/dev/null || :\n`;
   return (

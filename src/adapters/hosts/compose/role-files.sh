@@ -33,7 +33,7 @@ await_file() {
   until text=$(read_file "$1" "$ROLE_MOUNT/$2") && [ "$text" = "$3" ]; do
     tries=$((tries + 1))
     if [ "$tries" = 15 ]; then
-      echo "${1:+the container }${1:-a new container} does not see the change to the file $2. $UNSEEN_FIX" >&2
+      echo "${1:+The container }${1:-A new container} does not see the change to the file $2. $UNSEEN_FIX" >&2
       exit 1
     fi
     sleep 1

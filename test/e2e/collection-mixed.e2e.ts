@@ -15,7 +15,7 @@ import { ADMIN_KUBECONFIGS, leftoverKeys } from './leftover-keys.js';
 import { readVolume, writeVolume } from './local-volumes.js';
 import { INVENTORY, NewUser } from './new-user.js';
 import { collectionProgram } from './playbook-program.js';
-import { expectQuietPlaybook } from './playbook-run.js';
+import { announcedRestarts, expectQuietPlaybook } from './playbook-run.js';
 import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
 
 // The collection's own shape of fleet, with its controller off: Docker on Macs, and Linux agents under systemd. The user
@@ -137,9 +137,11 @@ stage('the first server then loses its datastore, starts no second cluster, and 
   await fleet.until('k3s has started again', async () => (await starts()) > before);
   expect(await lastArguments(mac, 'server')).toContain('--server https://mini-2');
   expect(await lastArguments(mac, 'server')).not.toContain('--cluster-init');
-  expectResult(await dispatch({ mode: 'rejoin', host: 'mini-1' }), 'applied');
+  const rejoin = await dispatch({ mode: 'rejoin', host: 'mini-1' });
+  expectResult(rejoin, 'applied');
   expect([await identity('mini-1'), await fleet.voters('mini-1')]).toEqual([uid, ['mini-1', 'mini-2', 'mini-3']]);
-  await expectQuietPlaybook(fleet, join(user.repository, INVENTORY), ['mini-1']);
+  const settled = DOCKER.filter((name) => !announcedRestarts(rejoin).includes(name));
+  await expectQuietPlaybook(fleet, join(user.repository, INVENTORY), settled);
 });
 
 if (isFullSuite) {

@@ -67,6 +67,7 @@ let managed: ManagedFleet;
 let fleet: Fleet;
 let move: ActionResult;
 let moveCost: Cost;
+let rejoin: ActionResult;
 let turningOff: ActionResult;
 let adoptionRecord: unknown;
 /** When the provisioning tool last wrote its files. */
@@ -455,7 +456,8 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
   const running = managed.run(plainEvent('workflow_dispatch', head), { inputs });
   const isRemoved = async (): Promise<boolean> => String(await memberNames(WITNESS).catch(() => [])) === String(others);
   const wasRemoved = await happensDuring(running, isRemoved);
-  expectResult(await running, 'applied');
+  rejoin = await running;
+  expectResult(rejoin, 'applied');
   expect(wasRemoved, 'the old member is removed before the new one is added').toBe(true);
   expectCheckRun('rejoin', head, ['mini-2']);
   for (const name of SERVERS)
@@ -471,9 +473,10 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
 });
 
 if (buildsImages) {
-  stage('the playbook does not restart the rejoined server', () =>
-    expectQuietPlaybook(fleet, managed.inventory, ['mini-2']),
-  );
+  stage('the playbook restarts no node that the rejoin has not announced', async () => {
+    const hosts = ['mini-2', ...Object.keys(MOVED)].filter((name) => !announcedRestarts(rejoin).includes(name));
+    await expectQuietPlaybook(fleet, managed.inventory, hosts);
+  });
 }
 
 stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {

@@ -1066,6 +1066,7 @@ const TOOLS = {
         reinstallServer: runCollection,
         upgradeCommand: null,
         limitedPlaybook: 'exadev.github_runner.site',
+        restartOptions: '-e github_runner_cluster_server_stability_window=1',
         harmfulRuns: [
             { run: 'playbook on hosts that await a rollout', effect: 'recreates k3s containers without a drain' },
         ],

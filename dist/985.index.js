@@ -3344,8 +3344,14 @@ const LOCK_POLL_SECONDS = 5;
 const LOST_SECONDS = 300;
 const ABANDONED_SECONDS = 24 * 3600;
 async function acquireLock(servers, options) {
-    const { clock, sleep, signal } = options;
     const holder = `${options.run} ${(0,external_node_crypto_.randomUUID)()}`;
+    const result = await take(servers, holder, { ...options, outageSeconds: api_outage/* API_OUTAGE_SECONDS */.XX });
+    if (result.kind !== 'taken')
+        return result;
+    return { kind: 'held', lock: hold(servers, holder, result.leases, result.takenAt, options) };
+}
+async function take(servers, holder, options) {
+    const { clock, sleep, signal, only } = options;
     const firstSeen = new Map();
     const isHeldAndUnexpired = (lease, waited) => {
         if (options.resetAt !== undefined && lease.renewTime < options.resetAt)
@@ -3359,7 +3365,7 @@ async function acquireLock(servers, options) {
     let failingSince = null;
     const tryToAcquire = async (attempt) => {
         const waited = (attempt - 1) * LOCK_POLL_SECONDS;
-        const leases = await readLeases(servers);
+        const leases = await selectLeases(servers, only);
         if (signal.aborted)
             return { kind: 'cancelled' };
         let request = leases.kind === 'unknown' ? (0,step_result/* failed */.g)(leases.why) : step_result.OK;
@@ -3370,7 +3376,8 @@ async function acquireLock(servers, options) {
         if (other !== undefined) {
             const owner = `${withoutUuid(other.holder)} (Lease kube-system/${other.name})`;
             if (waited >= options.lockTimeoutSeconds) {
-                const message = `The cluster is locked by ${owner}. This run waited ${(0,poll/* formatMinutes */.dp)(waited)}. Retry when the lock is released, or increase ${(0,option_names/* optionToChange */.fN)('lock-timeout')}. If its holder is no longer running, run ${(0,quoting/* quoteWords */.AD)('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
+                const wait = waited > 0 ? ` This run waited ${(0,poll/* formatMinutes */.dp)(waited)}.` : '';
+                const message = `The cluster is locked by ${owner}.${wait} Retry when the lock is released, or increase ${(0,option_names/* optionToChange */.fN)('lock-timeout')}. If its holder is no longer running, run ${(0,quoting/* quoteWords */.AD)('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
                 return { kind: 'busy', message };
             }
             const report = `Waiting for ${owner} to release the lock.`;
@@ -3380,24 +3387,30 @@ async function acquireLock(servers, options) {
         }
         else if (leases.kind === 'known') {
             const takenAt = readClocks(options);
+            if (current.length === 0)
+                return { kind: 'taken', leases: [], takenAt };
             const written = await writeLeases(servers, leases.value, specHeldBy(holder, takenAt.wall));
             request = toStepResult(written);
-            const ours = written.kind === 'known' ? written.value : await readIfHeldBy(servers, holder);
+            const ours = written.kind === 'known' ? written.value : await readIfHeldBy(servers, holder, only);
             if (ours !== null && !signal.aborted)
-                return { kind: 'held', lock: hold(servers, holder, ours, takenAt, options) };
-            await release(servers, holder);
+                return { kind: 'taken', leases: ours, takenAt };
+            await release(servers, holder, only);
         }
         failingSince = request.ok ? null : (failingSince ?? waited);
-        if (!request.ok && failingSince !== null && waited - failingSince >= api_outage/* API_OUTAGE_SECONDS */.XX) {
-            const message = `Could not acquire the cluster lock (Lease kube-system/${OWN_LEASE}): ${request.reason}. Check that the Kubernetes API responds on at least one server, then retry.`;
+        if (!request.ok && failingSince !== null && waited - failingSince >= options.outageSeconds) {
+            const message = `Could not acquire the cluster lock (Lease kube-system/${only ?? OWN_LEASE}): ${request.reason}. Check that the Kubernetes API responds on at least one server, then retry.`;
             return { kind: 'no-lock', message };
         }
         return null;
     };
     return (await (0,wait/* waitFor */.fm)(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
 }
-async function readIfHeldBy(servers, holder) {
+async function selectLeases(servers, only) {
     const leases = await readLeases(servers);
+    return leases.kind === 'known' && only ? (0,known/* known */.eO)(leases.value.filter(({ name }) => name === only)) : leases;
+}
+async function readIfHeldBy(servers, holder, only) {
+    const leases = await selectLeases(servers, only);
     return leases.kind === 'known' && leases.value.every((lease) => lease.holder === holder) ? leases.value : null;
 }
 function readClocks(clocks) {
@@ -3410,6 +3423,7 @@ function hold(servers, holder, acquired, renewedAt, options) {
     let wantedNodes = '';
     let writtenNodes = '';
     const areNodesWritten = () => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
+    let isLent = false;
     let isReleased = false;
     let pendingCheck = null;
     let written = acquired;
@@ -3431,7 +3445,7 @@ function hold(servers, holder, acquired, renewedAt, options) {
     };
     const checkAndRenew = async () => {
         const now = readClocks(options);
-        const leases = await readLeases(servers);
+        const leases = await selectLeases(servers, isLent ? OWN_LEASE : undefined);
         const added = (0,known/* valueOr */.dd)(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
         const taken = (0,known/* valueOr */.dd)(leases, []).find((lease) => lease !== added && lease.holder !== holder);
         if (taken !== undefined) {
@@ -3480,6 +3494,28 @@ function hold(servers, holder, acquired, renewedAt, options) {
                 return step_result.OK;
             return (0,step_result/* failed */.g)(lostReason ?? 'The cluster lock could not be confirmed after this machine had slept.');
         },
+        async lend() {
+            await pendingCheck;
+            isLent = true;
+            written = null;
+            const wasHeld = held.delete(COLLECTION_LEASE);
+            return wasHeld ? (0,api_outage/* despiteOutage */.E1)(options, () => release(servers, holder, COLLECTION_LEASE)) : step_result.OK;
+        },
+        async reclaim({ waits }) {
+            const limits = waits
+                ? { outageSeconds: LOST_SECONDS }
+                : { outageSeconds: 0, lockTimeoutSeconds: 0, signal: new AbortController().signal };
+            const result = await take(servers, holder, { ...options, ...limits, only: COLLECTION_LEASE });
+            if (result.kind !== 'taken')
+                return result;
+            await pendingCheck;
+            isLent = false;
+            written = null;
+            writtenNodes = '';
+            for (const { name } of result.leases)
+                held.add(name);
+            return null;
+        },
         async release() {
             isReleased = true;
             clearInterval(timer);
@@ -3488,8 +3524,8 @@ function hold(servers, holder, acquired, renewedAt, options) {
         },
     };
 }
-async function release(servers, holder) {
-    const leases = await readLeases(servers);
+async function release(servers, holder, only) {
+    const leases = await selectLeases(servers, only);
     if (leases.kind === 'unknown')
         return (0,step_result/* failed */.g)(leases.why);
     const ours = leases.value.filter((lease) => lease.holder === holder);
@@ -3786,17 +3822,19 @@ function isNeededForQuorum(facts, host) {
 /* harmony export */   qn: () => (/* binding */ returnToSqlite),
 /* harmony export */   x6: () => (/* binding */ readLog)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50264);
 /* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(85881);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
-/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19692);
+/* harmony import */ var _core_state_role_directory_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(36123);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19692);
+
 
 
 
 
 function onService(kind, host, role, words) {
     const { unit, container } = words(host.service(role)?.name ?? '');
-    const command = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(host.runsUnderSystemd ? unit : [...(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host.host), ...container]);
+    const command = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(host.runsUnderSystemd ? unit : [...(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__/* .dockerCommand */ .Q2)(host.host), ...container]);
     return { kind, host: host.name, role, command };
 }
 function startService(host, role) {
@@ -3906,17 +3944,15 @@ function removeRecoveryFiles(host) {
     return removeFiles('remove-files', host, files);
 }
 function removeFiles(kind, host, files) {
-    const directory = host.runsUnderSystemd ? '/etc/github-runner' : `${host.host.directory}/fleet-role.d`;
-    return {
-        kind,
-        host: host.name,
-        role: host.host.role,
-        command: `${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .enterDirectory */ ._Y)(directory)} && rm -f ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(files)}`,
-    };
+    const remove = `rm -f ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(files)}`;
+    const command = host.runsUnderSystemd
+        ? `${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_3__/* .enterDirectory */ ._Y)('/etc/github-runner')} && ${remove}`
+        : (0,_core_state_role_directory_js__WEBPACK_IMPORTED_MODULE_2__/* .inRoleDirectory */ .d)(host.host, host.current, remove);
+    return { kind, host: host.name, role: host.host.role, command };
 }
 function returnToSqlite(host) {
     const { name, current } = host;
-    const move = `${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .enterDirectory */ ._Y)(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
+    const move = `${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_3__/* .enterDirectory */ ._Y)(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
     const stop = stopServer(host);
     const undo = (...commands) => ({
         ...stop,
@@ -3933,11 +3969,11 @@ function returnToSqlite(host) {
     if (!containerName)
         return [start];
     const container = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([containerName]);
-    const docker = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host.host));
+    const docker = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_4__/* .dockerCommand */ .Q2)(host.host));
     const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
     const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
     const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
-    const inProject = undo((0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .enterDirectory */ ._Y)(host.host.directory), stop.command, moveInVolume, setting);
+    const inProject = undo((0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_3__/* .enterDirectory */ ._Y)(host.host.directory), stop.command, moveInVolume, setting);
     return [inProject, start];
 }
 function startServers(hosts) {
@@ -4299,6 +4335,7 @@ const inactiveGuards = (facts) => {
     const hosts = facts.hosts.filter((host) => (isUnguardedServer(host) || isUnguardedAgentContainer(host)) &&
         host.pendingActivation === null &&
         !host.needsManualRestart &&
+        host.current?.obstacle === null &&
         !awaitsInstallation(host));
     if (hosts.length === 0)
         return [];
@@ -11637,12 +11674,13 @@ function adviseOnSettings(cluster, { isDetectable, critical, awaitsApply }) {
     return `${caution}${awaitsApply ? `After the apply, ${step}` : (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .capitalize */ .ZH)(step)}.`;
 }
 function supplyPlaybook({ hosts }) {
-    const { limitedPlaybook, settingSteps } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]);
+    const { limitedPlaybook, restartOptions, settingSteps } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]);
     if (limitedPlaybook === null)
         return `Follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(settingSteps)}.`;
+    const command = `${(0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .limited */ .TJ)(limitedPlaybook)} ${restartOptions ?? ''}`.trim();
     return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
         action: `Add your playbook to the workflow as the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(`${_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .GUIDE */ .xV}#the-command`)}.`,
-        cli: `Add the option ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('--command', (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .limited */ .TJ)(limitedPlaybook))}.`,
+        cli: `Add the option ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('--command', command)}.`,
     });
 }
 function upgradeOneHost(host) {
@@ -11801,6 +11839,7 @@ function droppedOverrideWarnings(declared) {
 /* harmony export */   Iv: () => (/* binding */ TLS_SANS),
 /* harmony export */   Sv: () => (/* binding */ wouldOwnSansHelp),
 /* harmony export */   V2: () => (/* binding */ DOMAIN),
+/* harmony export */   i5: () => (/* binding */ mayBeK3sSetting),
 /* harmony export */   uU: () => (/* binding */ urlForContainer),
 /* harmony export */   zY: () => (/* binding */ serverUrlInEnv)
 /* harmony export */ });
@@ -11820,6 +11859,31 @@ function serverUrlInEnv(host, url) {
 }
 function urlForContainer(host, role, joinUrl) {
     return role === 'server' ? serverUrlInEnv(host, joinUrl) : joinUrl;
+}
+const HANDLED = new Set([..._variables_js__WEBPACK_IMPORTED_MODULE_0__/* .COLLECTION_VARIABLES */ .VP, 'k3s_version', 'node_taints', 'voters']);
+const OUTSIDE_K3S = [
+    /^(?:runtime|colima_(?!image_|disk_)|vm_priority|k3s_prerequisites|kernel_|sysctl_|containerd_apparmor_)/,
+    /^(?:regrade|role_|host_agent|dns_)/,
+    /^(?:headscale_(?!url$|join_key$)|mesh_|(?:may_create_)?join_key|tailscale_oauth_|native_tailscale_|(?:pod|lan)_cidr)/,
+    /^(?:allow_|wait_for_|record_|kubeconfig_|native_k3s_|etcdctl_|network_probe_)/,
+    /(?<!election)_(?:timeout|retries|delay|window|seconds|minutes)$/,
+    /^(?:controller|server_eligible|server_pinned|data_dir)$/,
+];
+const OF_OTHER_RUNTIME = {
+    compose: /^native_/,
+    native: /^(?:container_|colima_|kubelet_|cgroup_|network_mode|tailscale_version|k3s_cpu_|k3s_kube_reserved_cpu)/,
+};
+function mayBeK3sSetting(variable, { role, runtime }) {
+    if (!variable.startsWith(_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3))
+        return false;
+    const short = variable.slice(_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3.length);
+    if (HANDLED.has(short) || OF_OTHER_RUNTIME[runtime].test(short))
+        return false;
+    const isForServers = /^(?:etcd_|server_|k3s_cpu_|k3s_kube_reserved_)/.test(short) ||
+        (runtime === 'compose' && short.startsWith('k3s_system_reserved_'));
+    if (role === 'agent' ? isForServers : short.startsWith('agent_'))
+        return false;
+    return !OUTSIDE_K3S.some((family) => family.test(short));
 }
 
 
@@ -17167,7 +17231,7 @@ function recordSqliteIdentity({ members, state }, host, current) {
     const { identity } = members;
     if (identity === null || !host.isOnSqlite || !state.observed.isLive)
         return null;
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .isDriftCheck */ .Ub)(state.intent) || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .isNodeOperation */ .os)(state.intent))
+    if (((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .isDriftCheck */ .Ub)(state.intent) && current.roleVolume === undefined) || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .isNodeOperation */ .os)(state.intent))
         return null;
     if (current.clusterId === identity && current.wasOnSqlite)
         return null;
@@ -17870,7 +17934,7 @@ function keptFileNotes(facts, hosts) {
     const leftOut = hosts.filter((host) => cannotRemoveFiles(host) && planFileRemoval(facts, host).refused === null);
     return leftOut.map(({ name, host, isMember }) => {
         const files = host.runtime === 'compose'
-            ? `the Compose override and fleet-role.d in ${host.directory}`
+            ? `the Compose override in ${host.directory} and the directory that it mounts`
             : 'the systemd drop-ins and /etc/github-runner';
         const member = isMember ? ' Its etcd member stays too, and counts towards quorum.' : '';
         const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/adoption.md#a-host-is-dead')}.`;
@@ -18908,9 +18972,12 @@ var failed_voters = __webpack_require__(28469);
 var advice = __webpack_require__(85881);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
 var lost_hosts_absence = __webpack_require__(8345);
+// EXTERNAL MODULE: ./lib/core/state/role-directory.js
+var role_directory = __webpack_require__(36123);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/lost-hosts.js
+
 
 
 
@@ -18933,6 +19000,9 @@ function describeLoss(facts, host) {
     if (host.isMember && (0,lost_hosts_absence/* isGivenUp */.hF)(facts, host)) {
         const replacement = facts.hosts.some((each) => each.needsJoin) ? ', before its replacement joins' : '';
         const order = `${name} is declared lost, so it leaves etcd without a drain${replacement}.`;
+        const machine = host.observation?.kind === 'unreachable' ? host.observation.inspected : undefined;
+        if (machine !== undefined && (0,role_directory/* isRoleVolumeOffline */.k)(machine))
+            return `${order} It cannot be fenced while Docker is down there, and a watchdog may start Docker within minutes. Its server then stops at the tombstone of its removed member. After that, run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} to finish its change.`;
         return host.answersSsh || !facts.isAdopted
             ? order
             : `${order} If it is off, keep it off until the apply has finished.`;
@@ -19220,6 +19290,7 @@ var recovery_notes = __webpack_require__(13738);
 
 
 
+
 const MARCH_2025_PATCH = { 30: 11, 31: 7, 32: 3 };
 function comparesKeysOnDisk(version) {
     const parsed = (0,k3s_version/* parseK3sVersion */.$t)(version);
@@ -19288,7 +19359,7 @@ function hostOrMissingClusterNotes(facts, hosts, atEnd) {
 function keptJoinUrlFileNotes({ desired }, hosts) {
     if (desired.cluster.isEnabled === true)
         return [];
-    return noteOn('restart-pending', hosts.filter(({ current }) => current?.needsJoinUrlFile === true && !current.keepsRoleFile), (names) => `fleet-role.d/join-url stays on ${names}, where the server container would otherwise restart with an outdated join URL. Delete the file once the container has been recreated.`);
+    return noteOn('restart-pending', hosts.filter(({ current }) => current?.needsJoinUrlFile === true && !current.keepsRoleFile), (names) => `The file join-url stays in the role directory on ${names}, where the server container would otherwise restart with an outdated join URL. Once the container has been recreated, delete the file: see ${(0,manual/* manualLink */.RV)('docs/reference/hosts.md#delete-the-guards-on-a-host')}.`);
 }
 function keyRotationNotes({ desired }, hosts) {
     if (desired.cluster.isEnabled !== true || desired.cluster.servers.length <= 1)
@@ -20766,7 +20837,9 @@ function describeUndeclaredFlags(facts, host) {
     const to = host.host.role;
     if (host.node?.flags === undefined || from === null || from === to)
         return [];
-    const flags = [...findUndeclaredRoleFlags(facts, from, to), ...findUndeclaredRoleFlags(facts, to, from)].filter(({ flag }) => flag !== 'node-label' || host.host.tool !== 'collection');
+    const flags = [...findUndeclaredRoleFlags(facts, from, to), ...findUndeclaredRoleFlags(facts, to, from)]
+        .filter(({ flag }) => flag !== 'node-label' || host.host.tool !== 'collection')
+        .filter(({ flag }) => host.runsUnderSystemd || flag === 'node-label' || flag === 'node-taint');
     if (flags.length === 0)
         return [];
     const outcome = host.runsUnderSystemd
@@ -30806,7 +30879,7 @@ function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
 function explainSettingChange(_report, { cluster }) {
     if (!cluster.warnings.some(({ code }) => code === 'setting-change'))
         return null;
-    return 'No role changes. The edited k3s settings need a step after the apply.';
+    return 'No role changes. The edited k3s settings may need a step after the apply.';
 }
 function explainMatchingHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== true)
@@ -34069,8 +34142,10 @@ function storedWork({ members }) {
 /* harmony export */   cc: () => (/* binding */ wasGivenUp)
 /* harmony export */ });
 /* unused harmony export mayStartUnguarded */
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19209);
-/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74145);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
+/* harmony import */ var _role_directory_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(36123);
+/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
+
 
 
 function mayGiveUp(facts, host) {
@@ -34091,9 +34166,9 @@ function mayStartUnguarded(facts, { observation, mayHostHeadscale }) {
     if (inspected === undefined)
         return !wasGuarded;
     const hasNoContainers = inspected.engine !== undefined || inspected.takenDown !== undefined;
-    if (hasNoContainers)
+    if (hasNoContainers && !(0,_role_directory_js__WEBPACK_IMPORTED_MODULE_0__/* .isRoleVolumeOffline */ .k)(inspected))
         return !wasGuarded || lacksGuardFiles(inspected);
-    const server = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(inspected.services, null)?.server;
+    const server = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(inspected.services, null)?.server;
     if (server === undefined)
         return !wasGuarded || Boolean(inspected.guardDifferences?.length);
     if (server.state === 'absent')
@@ -34101,7 +34176,7 @@ function mayStartUnguarded(facts, { observation, mayHostHeadscale }) {
     if (!server.guarded)
         return true;
     const isUp = server.state === 'running' || server.state === 'starting';
-    return isUp && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(inspected.datastore, null) === 'none' && !server.isCrashLooping;
+    return isUp && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(inspected.datastore, null) === 'none' && !server.isCrashLooping;
 }
 function lacksGuardFiles({ roleFile, hasGuards, hasEarlierGuards }) {
     return roleFile === null || !(hasGuards || hasEarlierGuards);
@@ -34109,7 +34184,7 @@ function lacksGuardFiles({ roleFile, hasGuards, hasEarlierGuards }) {
 function wasGivenUp({ members, state }, host) {
     const member = members.memberOf(host.host);
     if (host.isMember && member !== null)
-        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_0__/* .isLostAndSilent */ ._)(state, host.entry, member);
+        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isLostAndSilent */ ._)(state, host.entry, member);
     const { deferred = [], removed = [] } = members.record?.pending ?? {};
     if (host.node === null)
         return removed.some((each) => each.host === host.name);
@@ -34126,10 +34201,12 @@ function wasGivenUp({ members, state }, host) {
 /* harmony export */   $: () => (/* binding */ withoutUnusableHosts),
 /* harmony export */   b: () => (/* binding */ withUnreachable)
 /* harmony export */ });
-/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29306);
+/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(29306);
 /* harmony import */ var _node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81464);
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
-/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19209);
+/* harmony import */ var _role_directory_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(36123);
+/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74145);
+
 
 
 
@@ -34180,12 +34257,12 @@ function withDeclaredNames(state, names) {
     return (0,_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__/* .withNodeNames */ .JL)(state, new Map([...declared, ...names]));
 }
 function listAnsweringLostHosts({ desired, observed }) {
-    const records = [...observed.servers.values()].map(({ record }) => (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(record, null));
+    const records = [...observed.servers.values()].map(({ record }) => (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_3__/* .valueOr */ .dd)(record, null));
     const deferred = new Set(records.flatMap((record) => record?.pending?.deferred ?? []));
     return desired.hosts.flatMap((entry) => {
         const { name, role } = entry.host;
         const isListedAsLost = desired.cluster.lostHosts?.includes(name) && role !== 'server';
-        const mayBeGivenUp = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(desired, entry) || isListedAsLost || deferred.has(name) || entry.listedAt !== undefined;
+        const mayBeGivenUp = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeclaredLost */ .H)(desired, entry) || isListedAsLost || deferred.has(name) || entry.listedAt !== undefined;
         const machine = observed.hosts.get(name);
         return machine?.kind === 'reached' && mayBeGivenUp ? { entry, machine } : [];
     });
@@ -34203,7 +34280,7 @@ function findSubstituteObservation(candidate) {
     if (!isFormerHost && !isFailedServer(candidate))
         return null;
     if (!isFormerHost && isOtherMachine(candidate)) {
-        const reported = (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_3__/* .shortenLine */ .a)(machine.nodeName ?? '');
+        const reported = (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_4__/* .shortenLine */ .a)(machine.nodeName ?? '');
         const message = `The machine at the address of ${name} reports the node name ${reported}.`;
         return { kind: 'unreachable', answersSsh: true, message };
     }
@@ -34218,14 +34295,14 @@ function isFailedServer({ state, members, mapping, entry, machine }) {
     const nodeName = mapping.names.get(entry.host.name) ?? null;
     const member = members.memberOf({ ...entry.host, nodeName });
     if (member !== null)
-        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isLostAndSilent */ ._)(state, entry, member);
+        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isLostAndSilent */ ._)(state, entry, member);
     if (nodeName === null && !members.areAllMatched)
         return false;
     const node = members.nodes.get(nodeName ?? '');
     if (node !== undefined)
         return node.hasServerMetadata;
-    const wasServer = entry.host.role === 'server' || (machine.roleFile ?? 'agent') !== 'agent';
-    const isLostAgent = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(state.desired, entry) && !wasServer;
+    const isSetUpAsAgent = (machine.roleFile ?? 'agent') === 'agent' && !(0,_role_directory_js__WEBPACK_IMPORTED_MODULE_1__/* .isRoleVolumeOffline */ .k)(machine);
+    const isLostAgent = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeclaredLost */ .H)(state.desired, entry) && entry.host.role !== 'server' && isSetUpAsAgent;
     return entry.leaving && !isLostAgent;
 }
 function isOtherMachine({ state, members, mapping, entry, machine }) {
@@ -34239,7 +34316,7 @@ function isOtherMachine({ state, members, mapping, entry, machine }) {
         return true;
     if (machine.clusterId === members.identity || machine.roleFile === 'nobody')
         return false;
-    return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(state.desired, entry) || !members.nodes?.has(reported);
+    return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeclaredLost */ .H)(state.desired, entry) || !members.nodes?.has(reported);
 }
 function whyUnusable(name, machine, stepFailure) {
     if (machine.engine !== undefined)
@@ -36278,6 +36355,35 @@ function splitTaints(all) {
 
 /***/ }),
 
+/***/ 36123:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   d: () => (/* binding */ inRoleDirectory),
+/* harmony export */   k: () => (/* binding */ isRoleVolumeOffline)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50264);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19692);
+
+
+
+function inRoleDirectory(host, observed, script) {
+    const onHost = `${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .enterDirectory */ ._Y)(`${host.directory}/fleet-role.d`)} && ${script}`;
+    const volume = observed?.roleVolume;
+    if (volume === undefined)
+        return onHost;
+    const options = ['--rm', '--network=none', '-v', `${volume.name}:/v`, '-w', '/v', '--entrypoint', 'sh'];
+    const inVolume = `${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .shellWords */ .CH)([...(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__/* .dockerCommand */ .Q2)(host), 'run', ...options, volume.image])} -c ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quote */ .hD)(script)}`;
+    return volume.hasStrandedFiles ? `${onHost} && ${inVolume}` : inVolume;
+}
+function isRoleVolumeOffline({ roleVolume, engine }) {
+    return roleVolume !== undefined && engine !== undefined;
+}
+
+
+/***/ }),
+
 /***/ 46463:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -37249,7 +37355,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 39788:
+/***/ 26141:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -37264,12 +37370,12 @@ var urls = __webpack_require__(42670);
 var fleet = __webpack_require__(50264);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
 var known = __webpack_require__(19209);
-// EXTERNAL MODULE: ./lib/assets.js
-var assets = __webpack_require__(90122);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 // EXTERNAL MODULE: ./lib/core/text/quoting.js
 var quoting = __webpack_require__(19692);
+// EXTERNAL MODULE: ./lib/assets.js
+var assets = __webpack_require__(90122);
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/script.js
 var remote_script = __webpack_require__(19708);
 // EXTERNAL MODULE: external "node:crypto"
@@ -37346,43 +37452,6 @@ function replace(temporary, path) {
     return `{ sync ${temporary} 2>/dev/null || sync; } && mv -f ${temporary} ${path}`;
 }
 
-// EXTERNAL MODULE: ./lib/adapters/os/wait.js
-var wait = __webpack_require__(95070);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/crash-loop.js
-
-const JUST_STARTED_SECONDS = 10;
-const STABLE_SECONDS = 60;
-const START_SECONDS = 20;
-const STEADY_SECONDS = 4;
-const countExits = ({ restarts, awaitsRestart }) => restarts + Number(awaitsRestart);
-function assessStability(history) {
-    const { state, awaitsRestart, ageSeconds } = history;
-    if (state !== 'running' && state !== 'starting')
-        return { isCrashLooping: false };
-    const exits = countExits(history);
-    const hasExitedWithin = (seconds) => awaitsRestart || (exits > 0 && Math.abs(ageSeconds) < seconds);
-    const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
-    if (exits > 1 && hasExitedWithin(loopSeconds))
-        return { isCrashLooping: true };
-    if (hasExitedWithin(STABLE_SECONDS))
-        return { isCrashLooping: false, isOnProbation: true };
-    return { isCrashLooping: false };
-}
-async function survivesStart(read) {
-    const sleep = (0,wait/* realSleep */.uk)();
-    let [exits, steady, seconds] = [0, 0, 0];
-    const isCrashLooping = async () => {
-        const history = await read();
-        steady = history.state === 'running' && countExits(history) === exits ? steady + 1 : 0;
-        exits = countExits(history);
-        seconds += 1;
-        return assessStability({ ...history, ageSeconds: 0 }).isCrashLooping === true;
-    };
-    const hasStarted = () => steady >= STEADY_SECONDS * (1 + exits) || seconds >= START_SECONDS * (1 + exits);
-    await sleep(1000);
-    return !(await (0,wait/* waitFor */.fm)(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/recovery/files.js
 
 const MARKER = 'recovering';
@@ -37427,8 +37496,342 @@ function parse(text) {
     }
 }
 
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/project.js
+
+
+
+const ROLE_MOUNT = '/etc/github-runner';
+const HOST_DIRECTORY = 'fleet-role.d';
+const INSTALLED_ENTRYPOINT = `${ROLE_MOUNT}/node-entrypoint.sh`;
+const CONTAINER_DATA_DIR = '/var/lib/rancher/k3s';
+const HOLDER_FILE = 'volumes';
+const SHARED_FILES = ['role', 'join-url'];
+const ROLE_FILES = [
+    ...SHARED_FILES,
+    'applied-role',
+    'servers',
+    'cluster',
+    'sqlite',
+    HOLDER_FILE,
+    ...RECOVERY_FILES,
+];
+const isFence = (text) => ![undefined, 'server', 'agent'].includes(text);
+const otherRole = (role) => (role === 'server' ? 'agent' : 'server');
+function projectDirectory({ directory }) {
+    return /^~(?=\/|$)/.test(directory) ? `"$1"${(0,quoting/* quote */.hD)(directory.slice(1))}` : (0,quoting/* quote */.hD)(directory);
+}
+function projectPreamble(host, onMissingDirectory = 'exit 1') {
+    const files = (0,quoting/* quote */.hD)(['docker-compose.yml', ...host.composeFiles].join(':'));
+    return `${host.dockerContext ? `export DOCKER_CONTEXT=${(0,quoting/* quote */.hD)(host.dockerContext)}` : ''}
+project=${(0,quoting/* quote */.hD)(host.composeProject)}
+compose() { docker compose --project-name "$project" "$@"; }
+cd ${projectDirectory(host)} || ${onMissingDirectory}
+${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
+`;
+}
+function runInProject(own, script, seconds) {
+    return own.connection.run(projectPreamble(own.host) + script, '', seconds);
+}
+function loadServiceScript(service) {
+    return `${(0,assets/* asset */.LY)('adapters/hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(service)}\n`;
+}
+function isUp(container) {
+    return ['running', 'restarting', 'paused'].includes(container.state);
+}
+function readRestarts(state, count) {
+    const awaitsRestart = state === 'restarting';
+    return { awaitsRestart, restarts: count - Number(awaitsRestart) };
+}
+function instanceOf(container) {
+    return `${container.id} ${container.startedAt}`;
+}
+function currentContainer(project) {
+    const all = listContainers(project);
+    return all.find(({ role }) => role === project.files.get('role')) ?? all.find(isUp) ?? all[0];
+}
+function listContainers({ containers }) {
+    return [containers.server, containers.agent].filter((each) => each !== null);
+}
+
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
+var collection_override = __webpack_require__(85019);
+// EXTERNAL MODULE: ./lib/core/state/volumes.js
+var volumes = __webpack_require__(13890);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/role-directory.js
+
+
+
+
+const COLLECTION_VOLUMES = { roles: 'fleet-role', entrypoint: 'node-files' };
+const MOUNT_FIX = `Mount ./${HOST_DIRECTORY} or one plain named volume there, in both services. If your playbook wrote this layout, update fleet-role.`;
+function locateRoleDirectory(layout) {
+    const mounts = layout.definitions
+        .flatMap(({ volumes }) => volumes)
+        .filter(({ target = '/' }) => (0,volumes/* isWithin */.UO)(target, ROLE_MOUNT));
+    const [first] = mounts;
+    const isOverrideOutdated = layout.override === 'own' && hasCollectionVolumes(layout);
+    let key = first?.type === 'volume' ? first.source : undefined;
+    if (first === undefined || isOverrideOutdated)
+        key = findSuitableVolume(layout);
+    return {
+        volume: key === undefined ? null : { key, name: nameOf(layout, key) },
+        hostPaths: listHostPaths(layout),
+        obstacle: explainMounts(layout, mounts) ?? explainRedirection(layout),
+    };
+}
+const listHostPaths = ({ projectPaths }) => projectPaths.map((path) => external_node_path_.posix.join(path, HOST_DIRECTORY));
+function explainMounts(layout, mounts) {
+    const seen = [...new Set(mounts.map(({ source, type, target }) => `${source ?? type} at ${target}`))];
+    if (seen.length > 1 || !mounts.every((mount) => isSupported(layout, mount)))
+        return `The Compose files mount ${seen.join(' and ')}, so fleet-role cannot write what k3s reads in ${ROLE_MOUNT}. ${MOUNT_FIX}`;
+    const unmounted = layout.definitions.find(({ volumes }) => !volumes.some(({ target }) => target === ROLE_MOUNT));
+    if (layout.override === null || unmounted === undefined)
+        return null;
+    return `With ${collection_override/* OVERRIDE */.X5}, the service ${unmounted.service} mounts nothing at ${ROLE_MOUNT}, so k3s would not read the role file. ${MOUNT_FIX}`;
+}
+function isSupported(layout, { type, source = '', target, volume }) {
+    if (target !== ROLE_MOUNT || source === '' || volume?.subpath)
+        return false;
+    if (type !== 'volume')
+        return listHostPaths(layout).includes(external_node_path_.posix.resolve(layout.projectPaths[0] ?? '/', source));
+    const { driver = 'local', driver_opts } = layout.declaredVolumes[source] ?? {};
+    return !nameOf(layout, source).includes('$') && driver === 'local' && driver_opts === undefined;
+}
+function hasCollectionVolumes({ belongsToCollection, declaredVolumes }) {
+    return belongsToCollection && COLLECTION_VOLUMES.entrypoint in declaredVolumes;
+}
+function findSuitableVolume(layout) {
+    if (hasCollectionVolumes(layout))
+        return COLLECTION_VOLUMES.roles;
+    const mounted = listContainers(layout).map((each) => roleMountOf(each)?.Name);
+    return [...layout.volumes].find(([, name]) => mounted.includes(name))?.[0];
+}
+function nameOf({ declaredVolumes, volumes, projectName }, key) {
+    return declaredVolumes[key]?.name ?? volumes.get(key) ?? `${projectName}_${key}`;
+}
+function explainRedirection(layout) {
+    const service = layout.definitions.find(({ redirection }) => redirection !== null);
+    const container = listContainers(layout).find(({ redirection }) => redirection !== null);
+    const found = service ?? container;
+    if (found === undefined)
+        return null;
+    const owner = service ? `service ${service.service}` : `container ${container?.name}`;
+    return `The ${owner} has ${found.redirection}, so k3s would not read fleet-role's files in ${ROLE_MOUNT}. Remove that from the Compose project, and recreate the container.`;
+}
+const roleMountOf = ({ mounts }) => mounts.find(({ Destination }) => Destination === ROLE_MOUNT);
+function mountsHostDirectory({ roleDirectory }, container) {
+    const source = roleMountOf(container)?.Source ?? '';
+    return roleDirectory.hostPaths.some((path) => source.endsWith(path));
+}
+function isHostDirectoryMounted(project) {
+    return listContainers(project).some((each) => mountsHostDirectory(project, each));
+}
+function isContainerMounted(project, container) {
+    const { volume, obstacle } = project.roleDirectory;
+    if (obstacle !== null)
+        return false;
+    return volume === null ? mountsHostDirectory(project, container) : roleMountOf(container)?.Name === volume.name;
+}
+function isServiceMounted({ roleDirectory: { volume, obstacle } }, { volumes }) {
+    const mount = volumes.find(({ target }) => target === ROLE_MOUNT);
+    return obstacle === null && mount !== undefined && (volume === null || mount.source === volume.key);
+}
+function areServicesMounted(project) {
+    return Object.values(project.definitions).every((each) => each === null || isServiceMounted(project, each));
+}
+
+// EXTERNAL MODULE: ./lib/core/operations/remedy.js
+var remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/output.js
 var remote_output = __webpack_require__(79730);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/data-directory/set-datastore-aside.js
+
+const DIRECTORY_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/data-directory/directories.sh');
+const SET_DATASTORE_ASIDE = DIRECTORY_FUNCTIONS + (0,remote_script/* remoteScript */.m)('adapters/hosts/data-directory/set-datastore-aside.sh');
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/helper-container.js
+
+
+
+
+
+
+
+const NO_SPACE = 28;
+const SIDES = ['from', 'to'];
+const HELPER_OPTIONS = '--pull never --network none --user 0 --label com.docker.compose.project= --entrypoint /bin/sh';
+const STORAGE_SCRIPT = DIRECTORY_FUNCTIONS +
+    (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/volumes/storage.sh', { RETIRED: volumes/* RETIRED_STORAGE */.eE, NO_SPACE: String(NO_SPACE) });
+const directoryOf = (places, side) => external_node_path_.posix.join('/', side, places[side].path);
+const mountedSides = (places) => SIDES.filter((side) => places[side].state === 'known');
+function runArguments(container, operation) {
+    const isReading = operation === 'list' || operation.startsWith('measure');
+    const mounts = mountedSides(container).map((side) => {
+        const { source } = container[side];
+        if (isReading && source.startsWith('/'))
+            return `--mount=type=bind,"source=${source}",target=/${side},readonly`;
+        const isReadOnly = isReading || (side === 'from' && operation !== 'publish');
+        return `--volume=${source}:/${side}${isReadOnly ? ':ro' : ''}`;
+    });
+    const program = ['-c', STORAGE_SCRIPT, 'sh', operation, ...SIDES.map((side) => directoryOf(container, side))];
+    return `${HELPER_OPTIONS} ${[...mounts, container.image, ...program].map(quoting/* quote */.hD).join(' ')}`;
+}
+function printedCommand(host, container, steps, names) {
+    const mounts = mountedSides(container).flatMap((side) => ['-v', `${container[side].source}:/${side}`]);
+    const run = [...(0,fleet/* dockerCommand */.Q2)(host), 'run', '--rm', '--network=none', ...mounts, '--entrypoint', 'sh'];
+    const operands = names.length === 0 ? '' : ` sh ${(0,remedy/* shellWords */.CH)(names)}`;
+    return `${(0,remedy/* shellWords */.CH)([...run, container.imageName])} -ec ${(0,quoting/* quote */.hD)(steps.join('; '))}${operands}`;
+}
+function reclaimCommand(host, container) {
+    const copies = mountedSides(container).map((side) => `${(0,remedy/* shellWords */.CH)([directoryOf(container, side)])}/${volumes/* RETIRED_STORAGE */.eE}*`);
+    return printedCommand(host, container, [`rm -rf ${copies.join(' ')}`], []);
+}
+function leftoverCommand(host, container, names, restores) {
+    const [from, to] = SIDES.map((side) => (0,remedy/* shellWords */.CH)([directoryOf(container, side)]));
+    const restore = [
+        `mkdir -pm700 ${to}/storage`,
+        `t=$(mktemp -d ${to}/${volumes/* RETIRED_STORAGE */.eE}.XXX)`,
+        'cp -at "$t" -- "$@"',
+        '(cd "$t"; mv -t ../storage -- "$@")',
+        'rmdir "$t"',
+    ];
+    const retire = `mv -t "$(mktemp -d ../${volumes/* RETIRED_STORAGE */.eE}.XXX)" -- "$@"`;
+    return printedCommand(host, container, [`cd ${from}/storage`, ...(restores ? restore : []), retire], names);
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/role-files.js
+
+
+
+
+
+
+
+const LIST_ROLE_FILES = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/list-role-files.sh', {
+    ROLE_FILES: ROLE_FILES.join(' '),
+});
+const UNSEEN_FIX = 'Check that Docker can read the project directory, and restart the container';
+const FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/role-files.sh', { ROLE_MOUNT: ROLE_MOUNT, UNSEEN_FIX });
+function parseRoleFiles(lines) {
+    return new Map(ROLE_FILES.flatMap((name) => (0,remote_output/* valuesIn */.aC)(lines, name).map((text) => [name, text.trim()])));
+}
+const fenceText = ({ eligible }) => (eligible === true ? 'fenced' : '');
+function defineFunctions(project) {
+    const [container] = listContainers(project);
+    const ofServices = Object.values(project.definitions).flatMap((each) => each === null ? [] : `{\n${loadServiceScript(each.service)}id_of "$image" >/dev/null; }`);
+    const selectImage = container ? `image=${(0,quoting/* quote */.hD)(container.image)}` : ofServices.join(' || ');
+    const { volume } = project.roleDirectory;
+    return `${FUNCTIONS}source=${volume === null ? `"$PWD"/${HOST_DIRECTORY}` : (0,quoting/* quote */.hD)(volume.name)}
+helper() (${selectImage}
+mount=$1; shift; docker run --rm ${HELPER_OPTIONS} --volume "$mount" "$image" "$@")\n`;
+}
+function listVolumeScript(project) {
+    return `${defineFunctions(project)}list_volume ${(0,quoting/* quote */.hD)(LIST_ROLE_FILES)}`;
+}
+function editCommands(files, syncs) {
+    const commands = Object.entries(files).map(([name, text]) => {
+        if (text === null)
+            return `rm -f ${name}`;
+        const content = text === '' ? '' : `${text}\n`;
+        return `printf '%s' ${(0,quoting/* quote */.hD)(content)} >.${name}.new && mv -f .${name}.new ${name}`;
+    });
+    if (syncs)
+        commands.push((0,remedy/* shellWords */.CH)(['sync', '.', ...Object.keys(files).filter((name) => files[name] !== null)]));
+    return commands.join(' && ');
+}
+function writeOnHostScript(files, syncs = false) {
+    if (Object.keys(files).length === 0)
+        return '';
+    return `(mkdir -p ${HOST_DIRECTORY} && cd ${HOST_DIRECTORY} && ${editCommands(files, syncs)}) || exit 1\n`;
+}
+function writeRoleFilesScript(project, files, { syncs = false } = {}) {
+    const { volume, obstacle } = project.roleDirectory;
+    if (Object.keys(files).length === 0)
+        return '';
+    const refusal = obstacle ?? (volume === null ? null : project.dockerError);
+    if (refusal !== null)
+        return `printf '%s\\n' ${(0,quoting/* quote */.hD)(refusal)} >&2\nexit 1\n`;
+    const shared = Object.fromEntries(Object.entries(files).filter(([name]) => SHARED_FILES.includes(name)));
+    const readBack = readBackScript(project, shared);
+    if (volume === null)
+        return writeOnHostScript(files, syncs) + (readBack && defineFunctions(project) + readBack);
+    const write = `create_volume "$source" ${(0,quoting/* quote */.hD)(volume.key)} &&
+helper "$source:${ROLE_MOUNT}" -c ${(0,quoting/* quote */.hD)(`cd ${ROLE_MOUNT} && ${editCommands(files, syncs)}`)} || exit 1\n`;
+    const isHostDirectoryInUse = project.hostFiles.size > 0 || isHostDirectoryMounted(project);
+    return defineFunctions(project) + write + (isHostDirectoryInUse ? writeOnHostScript(shared) : '') + readBack;
+}
+function readBackScript(project, files) {
+    if (project.dockerError !== null)
+        return '';
+    const up = listContainers(project).filter((each) => isUp(each) && isContainerMounted(project, each));
+    const readers = up.length === 0 ? [''] : up.map(({ name }) => name);
+    return Object.entries(files)
+        .flatMap(([name, text]) => text === null ? [] : readers.map((reader) => `await_file ${[reader, name, text].map(quoting/* quote */.hD).join(' ')}\n`))
+        .join('');
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/format-migration/role-volume.js
+
+
+
+function listStranded({ hostFiles }) {
+    return [...hostFiles].filter(([name]) => !SHARED_FILES.includes(name));
+}
+function moveToVolumeScript(host, project) {
+    const { files, hostFiles } = project;
+    const stranded = listStranded(project);
+    if (stranded.length === 0 || project.unreadFiles !== null)
+        return '';
+    const moved = Object.fromEntries([...[...hostFiles].filter(([name]) => !files.has(name)), ...stranded]);
+    if (isFence(hostFiles.get('role')))
+        moved.role = fenceText(host);
+    const isStillMounted = isHostDirectoryMounted(project);
+    const removed = (isStillMounted ? stranded : [...hostFiles]).map(([name]) => [name, null]);
+    const removeDirectory = isStillMounted ? '' : `rmdir ${HOST_DIRECTORY} 2>/dev/null || :\n`;
+    return (writeRoleFilesScript(project, moved, { syncs: true }) +
+        writeOnHostScript(Object.fromEntries(removed)) +
+        removeDirectory);
+}
+
+// EXTERNAL MODULE: ./lib/adapters/os/wait.js
+var wait = __webpack_require__(95070);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/crash-loop.js
+
+const JUST_STARTED_SECONDS = 10;
+const STABLE_SECONDS = 60;
+const START_SECONDS = 20;
+const STEADY_SECONDS = 4;
+const countExits = ({ restarts, awaitsRestart }) => restarts + Number(awaitsRestart);
+function assessStability(history) {
+    const { state, awaitsRestart, ageSeconds } = history;
+    if (state !== 'running' && state !== 'starting')
+        return { isCrashLooping: false };
+    const exits = countExits(history);
+    const hasExitedWithin = (seconds) => awaitsRestart || (exits > 0 && Math.abs(ageSeconds) < seconds);
+    const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
+    if (exits > 1 && hasExitedWithin(loopSeconds))
+        return { isCrashLooping: true };
+    if (hasExitedWithin(STABLE_SECONDS))
+        return { isCrashLooping: false, isOnProbation: true };
+    return { isCrashLooping: false };
+}
+async function survivesStart(read) {
+    const sleep = (0,wait/* realSleep */.uk)();
+    let [exits, steady, seconds] = [0, 0, 0];
+    const isCrashLooping = async () => {
+        const history = await read();
+        steady = history.state === 'running' && countExits(history) === exits ? steady + 1 : 0;
+        exits = countExits(history);
+        seconds += 1;
+        return assessStability({ ...history, ageSeconds: 0 }).isCrashLooping === true;
+    };
+    const hasStarted = () => steady >= STEADY_SECONDS * (1 + exits) || seconds >= START_SECONDS * (1 + exits);
+    await sleep(1000);
+    return !(await (0,wait/* waitFor */.fm)(isCrashLooping, { sleep, pauseSeconds: 1, until: (loops) => loops || hasStarted() }));
+}
+
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/redact-secrets.js
 var redact_secrets = __webpack_require__(53306);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/remote/command.js
@@ -37527,8 +37930,130 @@ async function runRestart(connection, script, step) {
     return connection.run(script, '', Math.floor(remaining) - MARGIN_SECONDS, { outlivesConnection: true });
 }
 
-// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
-var collection_override = __webpack_require__(85019);
+// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
+var k3s_version = __webpack_require__(3126);
+// EXTERNAL MODULE: ./lib/core/state/observed/preflight-evidence.js
+var preflight_evidence = __webpack_require__(81695);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/sha256.js
+
+function sha256(data) {
+    return (0,external_node_crypto_.createHash)('sha256').update(data).digest('hex');
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/token-digest.js
+
+
+
+const TOKEN_DIGEST = (0,assets/* asset */.LY)('adapters/hosts/probes/token-digest.sh');
+function parseTokenDigest(output, label, otherwise) {
+    const [, password, kind, authority] = new RegExp(`^${label} ([0-9a-f]{64}) (\\w+) (.*)$`, 'm').exec(output) ?? [];
+    if (password === undefined)
+        return (0,known/* unknown */.L5)(otherwise);
+    return (0,known/* known */.eO)({ password, isBootstrap: kind === 'bootstrap', authority: authority || null });
+}
+function digestOfToken(token) {
+    const { password, authority } = parseToken(token);
+    if (password === '')
+        return (0,known/* unknown */.L5)('it is empty');
+    return (0,known/* known */.eO)({ password: sha256(password), isBootstrap: /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(password), authority });
+}
+function parseToken(token) {
+    const line = token.trim().replace(/[\r\n]/g, '');
+    const [prefix = '', authority] = /^K10(.*?)::(?:[^:]*:)?/.exec(line) ?? [];
+    return { password: line.slice(prefix.length), authority: authority || null };
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/preflight.js
+
+
+
+
+
+
+
+
+const PREFLIGHT_SECONDS = 90;
+const CONTAINER_DOWN = /is restarting|is not running/;
+const REQUEST_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/requests.sh');
+const INSPECT_INSTALLATION = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/preflight.sh');
+const ETCD_FUNCTIONS = REQUEST_FUNCTIONS + (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/etcd.sh');
+function buildProbeScript({ endpoints, etcd }) {
+    const targets = endpoints.map(({ host, port }, index) => `${index} ${(0,quoting/* quote */.hD)(host)} ${port}`);
+    const lines = [
+        'echo "started $(date +%s)"',
+        etcd ? ETCD_FUNCTIONS : REQUEST_FUNCTIONS,
+        targets.length > 0 ? 'errors_before=$(icmp_errors)' : '',
+        `ports=$(${targets.map((target) => `port ${target} & `).join('')}wait)`,
+        `printf '%s\\n' "$ports"`,
+    ];
+    if (targets.length > 0) {
+        lines.push('[ "$errors_before" != "$(icmp_errors)" ] || ports=', ...targets.map((target) => `recheck ${target}`));
+    }
+    lines.push(TOKEN_DIGEST, INSPECT_INSTALLATION, etcd ? 'etcd_health' : '', 'echo "finished $(date +%s)"');
+    return lines.join('\n');
+}
+async function probeHost(target, request) {
+    const program = request.skipsVersion ? '' : target.program;
+    const command = [...target.execPrefix, 'sh', '-c', buildProbeScript(request), 'sh', target.dataDir, program];
+    const sent = request.clock();
+    const result = await target.connection.run(command.map(quoting/* quote */.hD).join(' '), '', PREFLIGHT_SECONDS);
+    const received = request.clock();
+    if (result.kind === 'exited' && CONTAINER_DOWN.test(result.stderr))
+        return (0,known/* notRunning */.pQ)(describeFailure(result));
+    if (result.kind !== 'done')
+        return (0,known/* unknown */.L5)(describeFailure(result));
+    const fields = new Map([...result.stdout.matchAll(/^(\S+) (.*)$/gm)].map(([, key, value]) => [key, value]));
+    const field = (key) => fields.get(key) ?? '';
+    const ports = request.endpoints.map((endpoint, index) => [
+        (0,preflight_evidence/* formatEndpoint */.T)(endpoint),
+        fields.has(`rejected-${index}`) ? (0,known/* known */.eO)('rejected') : portState(field(`port-${index}`)),
+    ]);
+    const free = / (-?\d+) +\d+% /.exec(field('disk'))?.[1];
+    const min = Number.parseInt(field('finished'), 10) * 1000 - received;
+    const max = (Number.parseInt(field('started'), 10) + 1) * 1000 - sent;
+    const etcd = etcdHealth(field);
+    const isEtcdClosed = (0,known/* valueOr */.dd)(portState(field('etcd-healthy')), null) === 'refused';
+    return (0,known/* known */.eO)({
+        ports: new Map(ports),
+        disk: free === undefined ? unexpected(field('disk')) : (0,known/* known */.eO)({ path: field('path'), freeBytes: Number(free) * 1024 }),
+        datastoreBytes: (Number.parseInt(field('datastore'), 10) || 0) * 1024,
+        version: installedVersion(field('version')),
+        usesCgroupV1: field('cgroup') === 'v1',
+        tokens: {
+            server: parseTokenDigest(result.stdout, 'token', 'server/token cannot be read'),
+            agent: parseTokenDigest(result.stdout, 'agent-token', 'server/agent-token cannot be read'),
+        },
+        clockOffset: Number.isNaN(min + max) ? unexpected(field('started')) : (0,known/* known */.eO)({ min, max }),
+        etcd: etcd.kind === 'unknown' && isEtcdClosed ? (0,known/* notRunning */.pQ)(etcd.why) : etcd,
+    });
+}
+function installedVersion(line) {
+    const version = /^\S+ version (\S+)/.exec(line)?.[1];
+    return version === undefined || (0,k3s_version/* parseK3sVersion */.$t)(version) === null ? unexpected(line) : (0,known/* known */.eO)(version);
+}
+function unexpected(output) {
+    return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
+}
+const PORT_STATES = [
+    ['open', /status=0 *$|server returned error|error getting response|bad header line|reset by peer/],
+    ['refused', /Connection refused/],
+    ['rejected', /No route to host|unreachable|connect.*(?:Permission denied|not permitted)/],
+    ['unresolved', /bad address|not known|name resolution|No address associated|does not resolve/],
+    ['filtered', /status=143|timed out/],
+];
+function portState(output) {
+    const [state] = PORT_STATES.find(([, pattern]) => pattern.test(output)) ?? [];
+    return state === undefined ? unexpected(output) : (0,known/* known */.eO)(state);
+}
+function etcdHealth(field) {
+    const health = ['healthy', 'NOSPACE', 'CORRUPT'].find((each) => field(`etcd-${each}`).includes('"health":"true"'));
+    if (health !== undefined)
+        return (0,known/* known */.eO)(health);
+    return field('etcd-healthy').includes(' 503 ') ? (0,known/* known */.eO)('unhealthy') : unexpected(field('etcd-healthy'));
+}
+
+// EXTERNAL MODULE: ./node_modules/shlex/shlex.js
+var shlex = __webpack_require__(95637);
 // EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
 var node_flags = __webpack_require__(53268);
 // EXTERNAL MODULE: ./lib/core/state/role-change/taints.js
@@ -37665,293 +38190,8 @@ function findPeerAddress(env, { etcdLan }) {
     return address === declared ? address : '';
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/project.js
-
-
-
-const ROLE_MOUNT = '/etc/github-runner';
-const INSTALLED_ENTRYPOINT = `${ROLE_MOUNT}/node-entrypoint.sh`;
-const CONTAINER_DATA_DIR = '/var/lib/rancher/k3s';
-const HOLDER_FILE = 'volumes';
-const ROLE_FILES = [
-    'role',
-    'join-url',
-    'applied-role',
-    'servers',
-    'cluster',
-    'sqlite',
-    HOLDER_FILE,
-    ...RECOVERY_FILES,
-];
-const otherRole = (role) => (role === 'server' ? 'agent' : 'server');
-function projectDirectory({ directory }) {
-    return /^~(?=\/|$)/.test(directory) ? `"$1"${(0,quoting/* quote */.hD)(directory.slice(1))}` : (0,quoting/* quote */.hD)(directory);
-}
-function projectPreamble(host, onMissingDirectory = 'exit 1') {
-    const files = (0,quoting/* quote */.hD)(['docker-compose.yml', ...host.composeFiles].join(':'));
-    return `${host.dockerContext ? `export DOCKER_CONTEXT=${(0,quoting/* quote */.hD)(host.dockerContext)}` : ''}
-project=${(0,quoting/* quote */.hD)(host.composeProject)}
-compose() { docker compose --project-name "$project" "$@"; }
-cd ${projectDirectory(host)} || ${onMissingDirectory}
-${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
-`;
-}
-function runInProject(own, script, seconds) {
-    return own.connection.run(projectPreamble(own.host) + script, '', seconds);
-}
-function loadServiceScript(service) {
-    return `${(0,assets/* asset */.LY)('adapters/hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(service)}\n`;
-}
-function isMounted(container, definition) {
-    if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT))
-        return false;
-    return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
-}
-function isUp(container) {
-    return ['running', 'restarting', 'paused'].includes(container.state);
-}
-function readRestarts(state, count) {
-    const awaitsRestart = state === 'restarting';
-    return { awaitsRestart, restarts: count - Number(awaitsRestart) };
-}
-function instanceOf(container) {
-    return `${container.id} ${container.startedAt}`;
-}
-function currentContainer(project) {
-    const all = listContainers(project);
-    return all.find(({ role }) => role === project.files.get('role')) ?? all.find(isUp) ?? all[0];
-}
-function listContainers({ containers }) {
-    return [containers.server, containers.agent].filter((each) => each !== null);
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/files.js
-
-
-
-
-
-const FILE_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/private-file.sh') +
-    (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/files.sh', { OVERRIDE: collection_override/* OVERRIDE */.X5, ROLE_MOUNT: ROLE_MOUNT });
-function writeRoleFilesScript(files) {
-    const commands = Object.entries(files).map(([name, text]) => {
-        if (text === null)
-            return `rm -f ${name}`;
-        const content = text === '' ? '' : `${text}\n`;
-        return `printf '%s' ${(0,quoting/* quote */.hD)(content)} >.${name}.new && mv -f .${name}.new ${name}`;
-    });
-    return `(mkdir -p fleet-role.d && cd fleet-role.d && ${commands.join(' && ')}) || exit 1\n`;
-}
-function editEnvScript(edits) {
-    if (edits.length === 0)
-        return '';
-    const changes = edits.filter(({ line }) => line !== null).map(sedCommand);
-    const added = edits.filter(({ line }) => line === null).map(({ text }) => text ?? '');
-    return `${FILE_FUNCTIONS}edit_env ${[changes.join('\n'), ...added].map(quoting/* quote */.hD).join(' ')}\n`;
-}
-function sedCommand({ line, text }) {
-    if (text === null)
-        return `${line}d`;
-    const escaped = text.replace(/[\\|&]/g, '\\$&');
-    return `${line}s|[A-Z].*|${escaped}|`;
-}
-function separatorIn(env) {
-    return variableIn(env, 'COMPOSE_PATH_SEPARATOR')?.value || ':';
-}
-function overrideText({ definitions, env }) {
-    const mount = isCollectionEnv(env)
-        ? `"./fleet-role.d:${ROLE_MOUNT}:ro"`
-        : `{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
-    const services = Object.values(definitions).map((each) => each === null ? '' : `  ${each.service}:\n    volumes: [${mount}]\n`);
-    return `# Written by fleet-role: k3s starts only in the role that fleet-role.d names.\nservices:\n${services.join('')}`;
-}
-function installOverrideScript(project) {
-    const { containers, definitions, env } = project;
-    if (Object.values(definitions).every((each) => each === null || isMounted(null, each)))
-        return 'mkdir -p fleet-role.d';
-    const list = variableIn(env, 'COMPOSE_FILE');
-    const files = list?.value.split(separatorIn(env)) ?? (containers.server ?? containers.agent)?.files ?? [];
-    const first = files[0] ?? 'docker-compose.yml';
-    const baseFiles = files.length === 0 ? [first] : files;
-    const overridePath = first.replace(/[^/]*$/, collection_override/* OVERRIDE */.X5);
-    const value = [...baseFiles, overridePath].join(separatorIn(env));
-    return `${FILE_FUNCTIONS}write_override ${(0,quoting/* quote */.hD)(overrideText(project))} ${(0,quoting/* quote */.hD)(value)}
-${editEnvScript([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
-}
-const SHARED_FILES = ['role', 'join-url'];
-function keepsRoleFile(host) {
-    return host.collectionController || host.eligible === true;
-}
-function needsJoinUrlFile(host, { files, containers: { server } }) {
-    const url = files.get('join-url');
-    if (!url || server === null || host.role !== 'server')
-        return false;
-    return isMounted(server, null) && ![url, ''].includes(server.joinUrl);
-}
-function removableRoleFiles(host, project) {
-    const existing = ROLE_FILES.filter((name) => project.files.has(name));
-    if (keepsRoleFile(host))
-        return existing.filter((name) => !SHARED_FILES.includes(name));
-    if (needsJoinUrlFile(host, project))
-        return existing.filter((name) => name !== 'join-url');
-    return existing;
-}
-function editsToUnlistOverride({ env }) {
-    return env.flatMap(({ name, value, line }) => {
-        const files = name === 'COMPOSE_FILE' ? value.split(separatorIn(env)) : [];
-        if (!files.some(collection_override/* isOverride */.jn))
-            return [];
-        const others = files.filter((path) => !(0,collection_override/* isOverride */.jn)(path));
-        return { line, text: others.length === 0 ? null : `COMPOSE_FILE=${others.join(separatorIn(env))}` };
-    });
-}
-function editsToKeepJoinUrl(host, { env, files }) {
-    const url = files.get('join-url') ?? '';
-    const isLost = /^https:\/\/[\w.:[\]-]+$/.test(url) && !keepsRoleFile(host) && !host.bootstrap;
-    return isLost ? editsForJoinUrl(env, host.role, url) : [];
-}
-function classifyManagedFiles(host, project) {
-    const files = removableRoleFiles(host, project);
-    const hasOverride = !(0,collection_override/* isOverrideListedByPlaybook */.yx)(host) && (project.override !== null || editsToUnlistOverride(project).length > 0);
-    if (files.some((name) => !SHARED_FILES.includes(name)) || (hasOverride && project.override === 'own'))
-        return 'own';
-    return hasOverride || files.length > 0 ? 'shared' : 'none';
-}
-function removeManagedFilesScript(host, project) {
-    const override = (0,collection_override/* isOverrideListedByPlaybook */.yx)(host)
-        ? ''
-        : `${editEnvScript(editsToUnlistOverride(project))}rm -f ${collection_override/* OVERRIDE */.X5} || exit 1\n`;
-    const files = removableRoleFiles(host, project).map((name) => [name, null]);
-    return (editEnvScript(editsToKeepJoinUrl(host, project)) +
-        override +
-        (files.length === 0 ? '' : writeRoleFilesScript(Object.fromEntries(files))));
-}
-
-// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
-var k3s_version = __webpack_require__(3126);
-// EXTERNAL MODULE: ./lib/core/state/observed/preflight-evidence.js
-var preflight_evidence = __webpack_require__(81695);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/sha256.js
-
-function sha256(data) {
-    return (0,external_node_crypto_.createHash)('sha256').update(data).digest('hex');
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/token-digest.js
-
-
-
-const TOKEN_DIGEST = (0,assets/* asset */.LY)('adapters/hosts/probes/token-digest.sh');
-function parseTokenDigest(output, label, otherwise) {
-    const [, password, kind, authority] = new RegExp(`^${label} ([0-9a-f]{64}) (\\w+) (.*)$`, 'm').exec(output) ?? [];
-    if (password === undefined)
-        return (0,known/* unknown */.L5)(otherwise);
-    return (0,known/* known */.eO)({ password, isBootstrap: kind === 'bootstrap', authority: authority || null });
-}
-function digestOfToken(token) {
-    const { password, authority } = parseToken(token);
-    if (password === '')
-        return (0,known/* unknown */.L5)('it is empty');
-    return (0,known/* known */.eO)({ password: sha256(password), isBootstrap: /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(password), authority });
-}
-function parseToken(token) {
-    const line = token.trim().replace(/[\r\n]/g, '');
-    const [prefix = '', authority] = /^K10(.*?)::(?:[^:]*:)?/.exec(line) ?? [];
-    return { password: line.slice(prefix.length), authority: authority || null };
-}
-
-;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/preflight.js
-
-
-
-
-
-
-
-
-const PREFLIGHT_SECONDS = 90;
-const CONTAINER_DOWN = /is restarting|is not running/;
-const REQUEST_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/requests.sh');
-const INSPECT_INSTALLATION = (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/preflight.sh');
-const ETCD_FUNCTIONS = REQUEST_FUNCTIONS + (0,remote_script/* remoteScript */.m)('adapters/hosts/probes/etcd.sh');
-function buildProbeScript({ endpoints, etcd }) {
-    const targets = endpoints.map(({ host, port }, index) => `${index} ${(0,quoting/* quote */.hD)(host)} ${port}`);
-    const lines = [
-        'echo "started $(date +%s)"',
-        etcd ? ETCD_FUNCTIONS : REQUEST_FUNCTIONS,
-        targets.length > 0 ? 'errors_before=$(icmp_errors)' : '',
-        `ports=$(${targets.map((target) => `port ${target} & `).join('')}wait)`,
-        `printf '%s\\n' "$ports"`,
-    ];
-    if (targets.length > 0) {
-        lines.push('[ "$errors_before" != "$(icmp_errors)" ] || ports=', ...targets.map((target) => `recheck ${target}`));
-    }
-    lines.push(TOKEN_DIGEST, INSPECT_INSTALLATION, etcd ? 'etcd_health' : '', 'echo "finished $(date +%s)"');
-    return lines.join('\n');
-}
-async function probeHost(target, request) {
-    const program = request.skipsVersion ? '' : target.program;
-    const command = [...target.execPrefix, 'sh', '-c', buildProbeScript(request), 'sh', target.dataDir, program];
-    const sent = request.clock();
-    const result = await target.connection.run(command.map(quoting/* quote */.hD).join(' '), '', PREFLIGHT_SECONDS);
-    const received = request.clock();
-    if (result.kind === 'exited' && CONTAINER_DOWN.test(result.stderr))
-        return (0,known/* notRunning */.pQ)(describeFailure(result));
-    if (result.kind !== 'done')
-        return (0,known/* unknown */.L5)(describeFailure(result));
-    const fields = new Map([...result.stdout.matchAll(/^(\S+) (.*)$/gm)].map(([, key, value]) => [key, value]));
-    const field = (key) => fields.get(key) ?? '';
-    const ports = request.endpoints.map((endpoint, index) => [
-        (0,preflight_evidence/* formatEndpoint */.T)(endpoint),
-        fields.has(`rejected-${index}`) ? (0,known/* known */.eO)('rejected') : portState(field(`port-${index}`)),
-    ]);
-    const free = / (-?\d+) +\d+% /.exec(field('disk'))?.[1];
-    const min = Number.parseInt(field('finished'), 10) * 1000 - received;
-    const max = (Number.parseInt(field('started'), 10) + 1) * 1000 - sent;
-    const etcd = etcdHealth(field);
-    const isEtcdClosed = (0,known/* valueOr */.dd)(portState(field('etcd-healthy')), null) === 'refused';
-    return (0,known/* known */.eO)({
-        ports: new Map(ports),
-        disk: free === undefined ? unexpected(field('disk')) : (0,known/* known */.eO)({ path: field('path'), freeBytes: Number(free) * 1024 }),
-        datastoreBytes: (Number.parseInt(field('datastore'), 10) || 0) * 1024,
-        version: installedVersion(field('version')),
-        usesCgroupV1: field('cgroup') === 'v1',
-        tokens: {
-            server: parseTokenDigest(result.stdout, 'token', 'server/token cannot be read'),
-            agent: parseTokenDigest(result.stdout, 'agent-token', 'server/agent-token cannot be read'),
-        },
-        clockOffset: Number.isNaN(min + max) ? unexpected(field('started')) : (0,known/* known */.eO)({ min, max }),
-        etcd: etcd.kind === 'unknown' && isEtcdClosed ? (0,known/* notRunning */.pQ)(etcd.why) : etcd,
-    });
-}
-function installedVersion(line) {
-    const version = /^\S+ version (\S+)/.exec(line)?.[1];
-    return version === undefined || (0,k3s_version/* parseK3sVersion */.$t)(version) === null ? unexpected(line) : (0,known/* known */.eO)(version);
-}
-function unexpected(output) {
-    return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.TM)(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
-}
-const PORT_STATES = [
-    ['open', /status=0 *$|server returned error|error getting response|bad header line|reset by peer/],
-    ['refused', /Connection refused/],
-    ['rejected', /No route to host|unreachable|connect.*(?:Permission denied|not permitted)/],
-    ['unresolved', /bad address|not known|name resolution|No address associated|does not resolve/],
-    ['filtered', /status=143|timed out/],
-];
-function portState(output) {
-    const [state] = PORT_STATES.find(([, pattern]) => pattern.test(output)) ?? [];
-    return state === undefined ? unexpected(output) : (0,known/* known */.eO)(state);
-}
-function etcdHealth(field) {
-    const health = ['healthy', 'NOSPACE', 'CORRUPT'].find((each) => field(`etcd-${each}`).includes('"health":"true"'));
-    if (health !== undefined)
-        return (0,known/* known */.eO)(health);
-    return field('etcd-healthy').includes(' 503 ') ? (0,known/* known */.eO)('unhealthy') : unexpected(field('etcd-healthy'));
-}
-
-// EXTERNAL MODULE: ./node_modules/shlex/shlex.js
-var shlex = __webpack_require__(95637);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/advice.js
+
 
 
 
@@ -37994,7 +38234,7 @@ function activeProfiles({ env }, node) {
 }
 function missingServices(host, project) {
     const node = definitionToRun(host, project);
-    const isFenced = project.files.get('role') === '';
+    const isFenced = isFence(project.files.get('role'));
     if (node === null || isFenced || explainMissedNode(host, project) !== null)
         return undefined;
     if (project.created.some((each) => each.project !== host.composeProject))
@@ -38024,8 +38264,6 @@ function explainMissedNode(host, project) {
     return `the Docker context ${project.context} has no container or volume of the project ${host.composeProject}. If the node runs in another context ("docker context ls"), set github_runner_cluster_docker_context to it. If this is the right engine, create the container without starting it: "${create}"`;
 }
 
-// EXTERNAL MODULE: external "node:path"
-var external_node_path_ = __webpack_require__(76760);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/engine.js
 
 
@@ -38177,7 +38415,113 @@ function pathPrefix(names, programs) {
     return missing.length === 0 ? '' : `PATH=${missing.map((each) => (0,shlex/* quote */.hD)(each)).join(':')}:$PATH `;
 }
 
+;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/files.js
+
+
+
+
+
+
+
+const FILE_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/private-file.sh') +
+    (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/files.sh', { OVERRIDE: collection_override/* OVERRIDE */.X5, ROLE_MOUNT: ROLE_MOUNT });
+function editEnvScript(edits) {
+    if (edits.length === 0)
+        return '';
+    const changes = edits.filter(({ line }) => line !== null).map(sedCommand);
+    const added = edits.filter(({ line }) => line === null).map(({ text }) => text ?? '');
+    return `${FILE_FUNCTIONS}edit_env ${[changes.join('\n'), ...added].map(quoting/* quote */.hD).join(' ')}\n`;
+}
+function sedCommand({ line, text }) {
+    if (text === null)
+        return `${line}d`;
+    const escaped = text.replace(/[\\|&]/g, '\\$&');
+    return `${line}s|[A-Z].*|${escaped}|`;
+}
+function separatorIn(env) {
+    return variableIn(env, 'COMPOSE_PATH_SEPARATOR')?.value || ':';
+}
+function overrideText({ definitions, env, roleDirectory: { volume } }) {
+    const mount = volume !== null || isCollectionEnv(env)
+        ? `"${volume?.key ?? `./${HOST_DIRECTORY}`}:${ROLE_MOUNT}:ro"`
+        : `{ type: bind, source: ./${HOST_DIRECTORY}, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
+    const services = Object.values(definitions).map((each) => each === null ? '' : `  ${each.service}:\n    volumes: [${mount}]\n`);
+    const volumes = volume === null ? '' : `volumes:\n  ${volume.key}: {}\n`;
+    return `# Written by fleet-role: k3s starts only in the role that the role file names.\nservices:\n${services.join('')}${volumes}`;
+}
+function composeFilesWithOverride({ containers, env }) {
+    const listed = variableIn(env, 'COMPOSE_FILE')?.value.split(separatorIn(env));
+    const inUse = listed ?? (containers.server ?? containers.agent)?.files ?? [];
+    const [first = 'docker-compose.yml', ...others] = inUse;
+    const files = inUse.some(collection_override/* isOverride */.jn) ? inUse : [first, ...others, first.replace(/[^/]*$/, collection_override/* OVERRIDE */.X5)];
+    return { value: files.join(separatorIn(env)), isListed: listed?.some(collection_override/* isOverride */.jn) === true };
+}
+function installOverrideScript(project) {
+    const { env, override, roleDirectory } = project;
+    const createDirectory = roleDirectory.volume === null ? `mkdir -p ${HOST_DIRECTORY} || exit 1\n` : '';
+    if (areServicesMounted(project))
+        return `${createDirectory}:`;
+    const isReplaced = override === null || (override === 'own' && roleDirectory.volume !== null);
+    const write = isReplaced ? `replace_file 644 ${collection_override/* OVERRIDE */.X5} ${(0,quoting/* quote */.hD)(overrideText(project))}\n` : '';
+    const { value } = composeFilesWithOverride(project);
+    const list = editEnvScript([{ line: variableIn(env, 'COMPOSE_FILE')?.line ?? null, text: `COMPOSE_FILE=${value}` }]);
+    return `${FILE_FUNCTIONS}${createDirectory}${write}check_override ${(0,quoting/* quote */.hD)(value)}\n${list}`;
+}
+function keepsRoleFile(host) {
+    return host.collectionController || host.eligible === true;
+}
+function needsJoinUrlFile(host, project) {
+    const { server } = project.containers;
+    const url = project.files.get('join-url');
+    if (!url || server === null || host.role !== 'server')
+        return false;
+    return isContainerMounted(project, server) && ![url, ''].includes(server.joinUrl);
+}
+function removableRoleFiles(host, project) {
+    const existing = ROLE_FILES.filter((name) => project.files.has(name));
+    if (keepsRoleFile(host))
+        return existing.filter((name) => !SHARED_FILES.includes(name));
+    if (needsJoinUrlFile(host, project))
+        return existing.filter((name) => name !== 'join-url');
+    return existing;
+}
+function editsToUnlistOverride({ env }) {
+    return env.flatMap(({ name, value, line }) => {
+        const files = name === 'COMPOSE_FILE' ? value.split(separatorIn(env)) : [];
+        if (!files.some(collection_override/* isOverride */.jn))
+            return [];
+        const others = files.filter((path) => !(0,collection_override/* isOverride */.jn)(path));
+        return { line, text: others.length === 0 ? null : `COMPOSE_FILE=${others.join(separatorIn(env))}` };
+    });
+}
+function editsToKeepJoinUrl(host, { env, files }) {
+    const url = files.get('join-url') ?? '';
+    const isLost = /^https:\/\/[\w.:[\]-]+$/.test(url) && !keepsRoleFile(host) && !host.bootstrap;
+    return isLost ? editsForJoinUrl(env, host.role, url) : [];
+}
+function classifyManagedFiles(host, project) {
+    const files = removableRoleFiles(host, project);
+    const hasOverride = !(0,collection_override/* isOverrideListedByPlaybook */.yx)(host) && (project.override !== null || editsToUnlistOverride(project).length > 0);
+    if (files.some((name) => !SHARED_FILES.includes(name)) || (hasOverride && project.override === 'own'))
+        return 'own';
+    if (files.length > 0 && project.roleDirectory.volume !== null && project.belongsToCollection && !project.override)
+        return 'own';
+    return hasOverride || files.length > 0 ? 'shared' : 'none';
+}
+function removeManagedFilesScript(host, project) {
+    const override = (0,collection_override/* isOverrideListedByPlaybook */.yx)(host)
+        ? ''
+        : `${editEnvScript(editsToUnlistOverride(project))}rm -f ${collection_override/* OVERRIDE */.X5} || exit 1\n`;
+    const files = removableRoleFiles(host, project).map((name) => [name, null]);
+    const removeFiles = writeRoleFilesScript(project, Object.fromEntries(files));
+    return editEnvScript(editsToKeepJoinUrl(host, project)) + removeFiles + override;
+}
+
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/inspect-project.js
+
+
+
+
 
 
 
@@ -38195,15 +38539,36 @@ async function inspectProject(own) {
     return project;
 }
 async function readProject({ connection, host, inspections }) {
+    const run = (script) => confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
     const lists = inspections?.memory.lists ?? null;
-    const script = inspectScript(host, lists?.fingerprint);
-    const result = await confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
+    const result = await run(inspectScript(host, lists?.fingerprint));
     if (result.kind !== 'done')
         return asUnreachable(host, result);
-    if (lists !== null && result.stdout.endsWith(`fingerprint ${lists.fingerprint}\n`))
-        return parseProject({ ...result, stdout: result.stdout + lists.text });
-    inspections?.memory.rememberLists(result.stdout);
-    return parseProject(result);
+    let { stdout } = result;
+    if (lists !== null && stdout.endsWith(`fingerprint ${lists.fingerprint}\n`))
+        stdout += lists.text;
+    else
+        inspections?.memory.rememberLists(stdout);
+    let project = parseProject({ stdout });
+    if (project.dockerError !== null)
+        return project;
+    let withOverride;
+    const { value, isListed } = composeFilesWithOverride(project);
+    if (project.override !== null && !isListed && project.composeError === null) {
+        const config = `COMPOSE_FILE=${(0,quoting/* quote */.hD)(value)} compose --profile '*' config --no-interpolate --format json || :`;
+        const asked = await run(projectPreamble(host) + config);
+        if (asked.kind !== 'done')
+            return asUnreachable(host, asked);
+        withOverride = asked.stdout;
+        project = parseProject({ stdout }, withOverride);
+    }
+    if (project.roleDirectory.volume === null || project.unreadFiles === null)
+        return project;
+    const listed = await run(projectPreamble(host, ':') + listVolumeScript(project));
+    if (listed.kind !== 'done' && listed.kind !== 'exited')
+        return asUnreachable(host, listed);
+    const lines = listed.kind === 'done' ? listed.stdout : `error ${describeFailure(listed)}`;
+    return parseProject({ stdout: `${lines}\n${stdout}` }, withOverride);
 }
 function asUnreachable(host, result) {
     if (result.kind === 'unreachable')
@@ -38219,12 +38584,16 @@ const CONTAINER_FORMAT = `container {"id":{{json .Id}},"name":{{json .Name}},"im
 "mounts":{{json .Mounts}},"labels":{{json .Config.Labels}},
 "command":[{{json .Path}}{{range $i, $word := .Args}}{{if lt $i 2}},{{json $word}}{{end}}{{end}}],
 "environment":{ {{- range .Config.Env}}{{$pair := split . "="}}{{$name := index $pair 0}}
-{{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME" "K3S_TLS_SAN_LIST"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
+{{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME" "K3S_TLS_SAN_LIST" "FLEET_ROLE_DIR"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
 {{- if eq $name "K3S_MESH_SELF_HOSTED_HEALTH_URL"}}{{if index $pair 1}}"headscale":"yes",{{end}}{{end}}
-{{- if eq $name "K3S_TOKEN" "K3S_TOKEN_FILE"}}{{if index $pair 1}}"token":"yes",{{end}}{{end}}{{end -}} "":""}}`.replaceAll('\n', '');
+{{- if eq $name "K3S_TOKEN" "K3S_TOKEN_FILE"}}{{if index $pair 1}}"token":"yes",{{end}}{{end}}{{end -}} "":""}}
+{{- if eq .State.Status "running"}}{{range .Mounts}}{{if and (eq .Destination "${ROLE_MOUNT}") (eq .Type "volume")}}
+{{- println}}reader {{$.Id}} {{.Name}}{{end}}{{end}}{{end}}`.replaceAll('\n', '');
 function inspectScript(host, remembered = '') {
     const inspect = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/inspect.sh', {
-        ROLE_FILES: ROLE_FILES.join(' '),
+        LIST_ROLE_FILES: LIST_ROLE_FILES,
+        HOST_DIRECTORY: HOST_DIRECTORY,
+        ROLE_MOUNT: ROLE_MOUNT,
         OVERRIDE: collection_override/* OVERRIDE */.X5,
         REMEMBERED: remembered,
         ENV_NAMES: ENV_NAMES.join('|'),
@@ -38235,32 +38604,45 @@ function inspectScript(host, remembered = '') {
     return `${projectPreamble(host, `{ printf 'missing %s\\n' ${(0,quoting/* quote */.hD)(host.directory)}; cd /; }`)}
 ${INSPECT_FORMAT_1}${ENGINE_FUNCTIONS}${inspect}`;
 }
-function parseProject(result) {
+function parseConfig(json) {
+    return json.trim() === '' ? {} : JSON.parse(json);
+}
+function parseProject(result, withOverride) {
     const [keyedLines = '', configOutput = ''] = result.stdout.split(/^config$/m);
     const [configJson = '', configError = ''] = configOutput.split(/^project /m);
-    const config = configJson.trim() === '' ? {} : JSON.parse(configJson);
+    const config = parseConfig(configJson);
     const lines = keyedLines.split('\n');
     const valuesOf = (key) => (0,remote_output/* valuesIn */.aC)(lines, key).map((value) => value.trim());
     const [missingDirectory] = valuesOf('missing');
     const containers = valuesOf('container').map((text) => readContainer(text, valuesOf('image')));
-    const files = ROLE_FILES.flatMap((name) => valuesOf(name).map((text) => [name, text]));
     const services = config.services ?? {};
     const definitions = readServices(services);
     const env = valuesOf('env').flatMap(parseEnvLine);
     const dockerProblem = parseEngine(valuesOf);
-    return {
-        files: new Map(files),
-        format1: readFormat1(lines),
+    const layout = {
         override: identifyOverride(valuesOf('override')[0]),
-        env,
         belongsToCollection: lines.includes('collection') || isCollectionEnv(env),
         containers: byRole(containers),
+        volumes: mapVolumeNames(valuesOf('volume'), config.volumes ?? {}),
+    };
+    const guarded = withOverride ? parseConfig(withOverride) : config;
+    const roleDirectory = locateRoleDirectory({
+        ...layout,
+        projectName: config.name ?? '',
+        definitions: readServices(guarded.services ?? {}),
+        declaredVolumes: guarded.volumes ?? {},
+        projectPaths: valuesOf('directory'),
+    });
+    return {
+        ...layout,
+        roleDirectory,
+        ...readFiles(lines, roleDirectory.volume?.name),
+        format1: readFormat1(lines),
+        env,
         definitions: byRole(definitions),
         otherServices: readOtherServices(services).filter(({ service }) => !definitions.some((each) => each.service === service)),
         created: valuesOf('container').flatMap(readCreatedService),
-        volumes: mapVolumeNames(valuesOf('volume'), config.volumes ?? {}),
         hasOwnVolumes: valuesOf('volume').length > 0,
-        mentionsRoleDirectory: lines.includes('mounts-roles'),
         hasDirectory: missingDirectory === undefined,
         context: valuesOf('context')[0] || 'in use',
         dockerError: dockerProblem?.why ?? null,
@@ -38269,6 +38651,16 @@ function parseProject(result) {
             ? explainComposeError(configError)
             : `the project directory ${missingDirectory} does not exist`,
     };
+}
+function readFiles(lines, volume) {
+    const own = volume === undefined ? lines : (0,remote_output/* valuesIn */.aC)(lines, `in ${volume}`);
+    const hostFiles = parseRoleFiles(volume === undefined ? [] : lines);
+    let [unread] = (0,remote_output/* valuesIn */.aC)(lines, 'unreadable').map((name) => `${HOST_DIRECTORY}/${name} cannot be read`);
+    if (volume !== undefined && (!own.includes('listed') || (0,remote_output/* valuesIn */.aC)(own, 'unreadable').length > 0))
+        unread = `the volume ${volume} cannot be read (${(0,remote_output/* firstLine */.TM)((0,remote_output/* valuesIn */.aC)(lines, 'error').join('\n')) || 'no error was given'})`;
+    if (unread !== undefined)
+        return { files: new Map(), hostFiles, unreadFiles: unread };
+    return { files: new Map([...parseRoleFiles(own), ...listStranded({ hostFiles })]), hostFiles, unreadFiles: null };
 }
 function explainComposeError(output) {
     if (/unknown flag: --project-name|'compose' is not a docker command|unknown command: docker compose/.test(output))
@@ -38309,12 +38701,15 @@ function readContainer(text, images) {
     const runs = parseCommand(command);
     if (runs === null || !/k3s/i.test(text) || labels?.['com.docker.compose.oneoff'] === 'True')
         return null;
+    const mounts = inspected.mounts ?? [];
+    const targets = mounts.map(({ Destination }) => Destination);
     return {
         ...inspected,
         ...runs,
         name: inspected.name.replace(/^\//, ''),
         image: images.includes(inspected.image) ? inspected.image : inspected.imageName,
-        mounts: inspected.mounts ?? [],
+        mounts,
+        redirection: findRedirection(JSON.stringify(environment), JSON.stringify(targets)),
         restarts: readRestarts(inspected.state, inspected.restarts).restarts,
         nodeName: environment.K3S_NODE_NAME || hostname,
         joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
@@ -38323,6 +38718,13 @@ function readContainer(text, images) {
         hostsHeadscale: environment.headscale === 'yes',
         files: labels?.['com.docker.compose.project.config_files']?.split(',') ?? [],
     };
+}
+function findRedirection(environment, mounts) {
+    const directory = /"FLEET_ROLE_DIR(?:=|":")([^"]+)/.exec(environment)?.[1] ?? ROLE_MOUNT;
+    if (directory !== ROLE_MOUNT)
+        return `FLEET_ROLE_DIR=${directory}`;
+    const nested = new RegExp(`${ROLE_MOUNT}/[^":]+`).exec(mounts)?.[0];
+    return nested === undefined ? null : `a mount at ${nested}`;
 }
 function readCreatedService(text) {
     const { labels } = JSON.parse(text);
@@ -38345,6 +38747,7 @@ function readServices(services) {
         const runs = parseCommand(words);
         if (runs === null || !/k3s/i.test(service + JSON.stringify(definition)))
             return [];
+        const { environment = {}, configs, secrets, tmpfs } = definition;
         return {
             service,
             ...runs,
@@ -38354,6 +38757,7 @@ function readServices(services) {
             readsVersion: /\bK3S_VERSION\b/.test(JSON.stringify(definition)),
             volumes: (definition.volumes ?? []),
             profiles: profilesOf(definition),
+            redirection: findRedirection(JSON.stringify(environment), JSON.stringify([configs, secrets, tmpfs])),
         };
     });
 }
@@ -38528,11 +38932,6 @@ function describeUpgrade(host, project, step) {
 var config_problem = __webpack_require__(28141);
 // EXTERNAL MODULE: ./lib/adapters/hosts/data-directory/paths.js
 var paths = __webpack_require__(96575);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/data-directory/set-datastore-aside.js
-
-const DIRECTORY_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/data-directory/directories.sh');
-const SET_DATASTORE_ASIDE = DIRECTORY_FUNCTIONS + (0,remote_script/* remoteScript */.m)('adapters/hosts/data-directory/set-datastore-aside.sh');
-
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/data-directory/manifests.js
 
 
@@ -38543,11 +38942,11 @@ const SET_DATASTORE_ASIDE = DIRECTORY_FUNCTIONS + (0,remote_script/* remoteScrip
 const MANIFESTS = 'server/manifests';
 const STATIC_PODS = 'agent/pod-manifests';
 const TRANSFER_SECONDS = 120;
-const FUNCTIONS = DIRECTORY_FUNCTIONS +
+const manifests_FUNCTIONS = DIRECTORY_FUNCTIONS +
     (0,remote_script/* remoteScript */.m)('adapters/hosts/data-directory/manifests.sh', { MANIFESTS, STATIC_PODS, AGENT_PODS: paths/* AGENT_PODS */.Nx });
 function buildCommand({ shell, path }, script, args = [], creates = false) {
     const enter = `${creates ? 'mkdir -p "$0"' : '[ -e "$0" ] || exit 0'}\ncd "$0"`;
-    return [...shell, '-c', `set -e\n${FUNCTIONS}${enter}\n${script}`, path, ...args].map(quoting/* quote */.hD).join(' ');
+    return [...shell, '-c', `set -e\n${manifests_FUNCTIONS}${enter}\n${script}`, path, ...args].map(quoting/* quote */.hD).join(' ');
 }
 async function runForLines(directory, script, args) {
     return (await run(directory.connection, buildCommand(directory, script, args))).split('\n').filter(Boolean);
@@ -38933,8 +39332,10 @@ function parseProbe(role, text) {
         nodePassword: valuesOf('password')[0],
         regradeLevel: valuesOf('level')[0],
         allowsServer: valuesOf('allows')[0] === 'server',
+        lacksRoleFile: lines.includes('unassigned'),
         enforcesRole: lines.includes('obeys'),
         isOwnEntrypoint: lines.includes('own'),
+        lacksEntrypoint: lines.includes('missing'),
         entrypointWords: valuesOf('critical').flatMap((each) => each.split(/ +/)),
         hasConfigFile: lines.includes('configured'),
         splitFlag: host/* SPLIT_FLAGS */.td.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),
@@ -39054,8 +39455,6 @@ function missingPeerAddress(host, { env }) {
     return "github_runner_cluster_etcd_peers_over_lan is on, but .env does not have this host's K3S_ETCD_PEER_ADDRESS. Declare the host as an eligible agent with its github_runner_cluster_etcd_lan_address. Run the playbook for that host only. Then promote the host in a separate commit.";
 }
 
-// EXTERNAL MODULE: ./lib/core/state/volumes.js
-var volumes = __webpack_require__(13890);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/mounts.js
 
 
@@ -39140,7 +39539,7 @@ function survives(change, path) {
 
 function observeStorage(project, services) {
     const { files, containers } = project;
-    const [recorded, phase] = files.get('role') === '' ? (files.get(HOLDER_FILE)?.split(' ') ?? []) : [];
+    const [recorded, phase] = isFence(files.get('role')) ? (files.get(HOLDER_FILE)?.split(' ') ?? []) : [];
     const only = (test) => fleet/* ROLES */.gg.find((role) => test(role) && !test(otherRole(role)));
     const mayHaveData = (role) => containers[role] !== null || storagePlaces(mountChange(project, role))?.to.state !== 'missing';
     const holder = only((role) => role === recorded) ??
@@ -39154,19 +39553,22 @@ function observeStorage(project, services) {
         phase: holder === recorded && (phase === 'copying' || phase === 'copied') ? phase : null,
     };
 }
-function writeHolderScript(holder, phase) {
-    const write = writeRoleFilesScript({ [HOLDER_FILE]: phase === null ? holder : `${holder} ${phase}` });
-    return `${write}sync fleet-role.d fleet-role.d/${HOLDER_FILE} || exit 1\n`;
+function writeHolderScript(project, holder, phase) {
+    const text = phase === null ? holder : `${holder} ${phase}`;
+    return writeRoleFilesScript(project, { [HOLDER_FILE]: text }, { syncs: true });
 }
-function recordHolderScript({ storage, roleFile, engine }) {
+function recordHolderScript(project, { storage, roleFile, engine }) {
     if (engine !== undefined && roleFile === 'server')
-        return writeHolderScript(roleFile, null);
+        return writeHolderScript(project, roleFile, null);
     if (storage?.isSeparate && storage.holder !== null)
-        return writeHolderScript(storage.holder, storage.phase);
-    return roleFile === 'nobody' ? '' : writeRoleFilesScript({ [HOLDER_FILE]: null });
+        return writeHolderScript(project, storage.holder, storage.phase);
+    return roleFile === 'nobody' ? '' : writeRoleFilesScript(project, { [HOLDER_FILE]: null });
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/observation.js
+
+
+
 
 
 
@@ -39198,6 +39600,7 @@ function buildObservation(host, project, probeOutput) {
         engine: whyUnknown === project.dockerError ? project.engine : undefined,
         missingServices: missingServices(host, project),
         roleFile: parseRoleFile(files.get('role')),
+        roleVolume: observeRoleVolume(host, project),
         ...observeGuards(project),
         serverLeftovers: serverLeftovers(host, project),
         trustedCa: currentProbe?.trustedCa,
@@ -39219,7 +39622,7 @@ function buildObservation(host, project, probeOutput) {
         ...observeJoinUrl(project, current, probe),
         clusterId: files.get('cluster') || null,
         wasOnSqlite: files.has('sqlite'),
-        recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
+        recovery: parseRecoveryFiles(nameRoleDirectory(project), (name) => files.get(name)),
         nodeName: current?.nodeName ?? null,
         datastore,
         hasUnmigratedSqlite,
@@ -39235,7 +39638,7 @@ function buildObservation(host, project, probeOutput) {
 function observeService(project, probe, role) {
     const container = project.containers[role];
     const definition = project.definitions[role];
-    const state = classifyService(container, definition, probe[role]);
+    const state = isUninstalled(project, probe) ? 'absent' : classifyService(container, definition, probe[role]);
     const restarts = container?.restarts ?? 0;
     const awaitsRestart = container?.state === 'restarting';
     const regradeLevel = role === 'server' && probe.server.k3s ? (0,host/* parseRegradeLevel */.YE)(probe.server.regradeLevel) : undefined;
@@ -39243,7 +39646,7 @@ function observeService(project, probe, role) {
         state,
         ...assessStability({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
         name: container?.name ?? '',
-        guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
+        guarded: enforcesRole(project, probe, role) && readsRoleDirectory(project, probe, role),
         restarts,
         instance: container === null ? '' : instanceOf(container),
         taints: probe[role].taints,
@@ -39268,6 +39671,11 @@ function observeCriticalFlags(project, probe) {
         return {};
     return { criticalFlags: (0,critical_flags/* parseCriticalFlags */.g5)([...script.entrypointWords, ...words]), hasEstimatedFlags: true };
 }
+function isUninstalled(project, probe) {
+    const all = listContainers(project);
+    const isLacking = ({ role }) => probe[role].lacksEntrypoint && !probe[role].k3s;
+    return project.roleDirectory.volume !== null && all.length > 0 && all.every(isLacking);
+}
 function classifyService(container, definition, probe) {
     if (container === null)
         return definition === null ? 'absent' : 'stopped';
@@ -39286,10 +39694,27 @@ function enforcesRole({ containers, definitions }, probe, role) {
     const other = otherRole(role);
     return probe[other].enforcesRole && definitions[role]?.entrypoint === containers[other]?.entrypoint;
 }
+function readsRoleDirectory(project, probe, role) {
+    const [container, definition] = [project.containers[role], project.definitions[role]];
+    if (definition !== null && !isServiceMounted(project, definition))
+        return false;
+    return container === null || (isContainerMounted(project, container) && !missesRoleFile(project, probe, container));
+}
+function missesRoleFile(project, probe, container) {
+    return project.files.has('role') && probe[container.role].lacksRoleFile && isContainerMounted(project, container);
+}
+const nameRoleDirectory = ({ roleDirectory }) => roleDirectory.volume?.name ?? HOST_DIRECTORY;
+function observeRoleVolume(host, project) {
+    const name = project.roleDirectory.volume?.name;
+    if (name === undefined)
+        return undefined;
+    const image = currentContainer(project)?.imageName ?? `${host.composeProject}-${project.definitions[host.role]?.service}`;
+    return { name, image, hasStrandedFiles: listStranded(project).length > 0 };
+}
 function explainUnknownServices(host, project, probe) {
     const silent = listContainers(project).find((each) => each.restarts === 0 && isUnprobed(each, probe[each.role]));
     const execFailure = silent ? `"docker exec" does not work in the container ${silent.name}` : null;
-    return explainMissedNode(host, project) ?? execFailure;
+    return explainMissedNode(host, project) ?? execFailure ?? project.unreadFiles;
 }
 function parseRoleFile(text) {
     if (text === undefined)
@@ -39298,12 +39723,15 @@ function parseRoleFile(text) {
 }
 function observeGuards(project) {
     const guardDifferences = [];
+    const directory = nameRoleDirectory(project);
     for (const definition of Object.values(project.definitions)) {
-        if (definition !== null && !isMounted(null, definition))
-            guardDifferences.push(`the service ${definition.service} does not mount fleet-role.d`);
+        if (definition !== null && !isServiceMounted(project, definition))
+            guardDifferences.push(`the service ${definition.service} does not mount ${directory}`);
     }
-    if (project.engine !== undefined && !project.mentionsRoleDirectory)
-        guardDifferences.push('no Compose file mounts fleet-role.d');
+    if (project.engine !== undefined && Object.values(project.definitions).every((each) => each === null))
+        guardDifferences.push(`no Compose file mounts ${directory}`);
+    if (listStranded(project).length > 0)
+        guardDifferences.push(`fleet-role's files are in ${HOST_DIRECTORY}, but k3s reads the volume ${directory}`);
     for (const name of project.format1.modifiedScripts)
         guardDifferences.push(`fleet-role.d/${name} was modified`);
     const isIntact = guardDifferences.length === 0;
@@ -39348,7 +39776,16 @@ function explainUnchangeable(host, project, probe) {
         return `The Compose project cannot be used: ${composeError}.`;
     if (explainMissedNode(host, project) !== null)
         return null;
+    if (project.roleDirectory.obstacle !== null)
+        return project.roleDirectory.obstacle;
+    if (isUninstalled(project, probe)) {
+        const why = 'Its entrypoint is missing, and the playbook that restores it accepts no fence on an eligible host.';
+        return host.eligible === true ? why : null;
+    }
     const all = listContainers(project);
+    const blind = all.find((each) => missesRoleFile(project, probe, each));
+    if (blind !== undefined)
+        return `The container ${blind.name} does not see ${nameRoleDirectory(project)}/role. ${UNSEEN_FIX}.`;
     const unguarded = all.find((each) => !probe[each.role].enforcesRole);
     if (unguarded !== undefined) {
         const fix = project.belongsToCollection
@@ -39449,7 +39886,12 @@ function parseKeys(result) {
 
 
 
-const purge_keys_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/purge-keys.sh', { ADMIN_KUBECONFIG: ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR });
+const PUBLISHED = '/var/lib/github-runner-kubeconfig';
+function purge_keys_defineFunctions({ definitions, volumes }) {
+    const key = definitions.server?.volumes.find(({ target }) => target === PUBLISHED)?.source ?? '';
+    const constants = { ADMIN_KUBECONFIG: ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR, PUBLISHED, PUBLISHED_VOLUME: volumes.get(key) ?? '' };
+    return (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/purge-keys.sh', constants);
+}
 async function listKeys(own) {
     const project = await inspectProject(own);
     const found = await runOnServerFiles(own, project, null);
@@ -39492,7 +39934,7 @@ async function runOnServerFiles(own, project, confirmed) {
     const access = confirmed === null ? ':ro' : '';
     lines.push(`${enter} '${access}' ${(0,quoting/* quote */.hD)(container.image)} ${keysArguments(CONTAINER_DATA_DIR, confirmed)} ${token}`);
     const seconds = confirmed === null ? LIST_SECONDS : PURGE_SECONDS;
-    return parseKeys(await runInProject(own, purge_keys_FUNCTIONS + lines.join('\n'), seconds));
+    return parseKeys(await runInProject(own, purge_keys_defineFunctions(project) + lines.join('\n'), seconds));
 }
 
 // EXTERNAL MODULE: ./lib/core/state/recovery/request.js
@@ -39634,8 +40076,12 @@ function datastoreResult(result) {
 
 const WRAPPER = 'reset-container.sh';
 const CONTAINER = `"$project-${RESET_JOB}"`;
-const DIRECTORY = 'fleet-role.d/reset';
-const RESET_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/recovery-reset.sh', { RESET_JOB: RESET_JOB, DIRECTORY });
+const DIRECTORY = `${HOST_DIRECTORY}/reset`;
+const RESET_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/recovery-reset.sh', {
+    RESET_JOB: RESET_JOB,
+    DIRECTORY,
+    HOST_DIRECTORY: HOST_DIRECTORY,
+});
 async function findServer(own) {
     const project = await inspectProject(own);
     const [definition, container] = [project.definitions.server, project.containers.server];
@@ -39727,59 +40173,8 @@ function releaseVirtualAddressScript(socket) {
     return `${podFunctions(socket)}${(0,remote_script/* remoteScript */.m)('adapters/hosts/pods/release-virtual-address.sh')}`;
 }
 
-// EXTERNAL MODULE: ./lib/core/operations/remedy.js
-var remedy = __webpack_require__(63412);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/helper-container.js
-
-
-
-
-
-
-
-const NO_SPACE = 28;
-const SIDES = ['from', 'to'];
-const HELPER_OPTIONS = '--pull never --network none --user 0 --label com.docker.compose.project= --entrypoint /bin/sh';
-const STORAGE_SCRIPT = DIRECTORY_FUNCTIONS +
-    (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/volumes/storage.sh', { RETIRED: volumes/* RETIRED_STORAGE */.eE, NO_SPACE: String(NO_SPACE) });
-const directoryOf = (places, side) => external_node_path_.posix.join('/', side, places[side].path);
-const mountedSides = (places) => SIDES.filter((side) => places[side].state === 'known');
-function runArguments(container, operation) {
-    const isReading = operation === 'list' || operation.startsWith('measure');
-    const mounts = mountedSides(container).map((side) => {
-        const { source } = container[side];
-        if (isReading && source.startsWith('/'))
-            return `--mount=type=bind,"source=${source}",target=/${side},readonly`;
-        const isReadOnly = isReading || (side === 'from' && operation !== 'publish');
-        return `--volume=${source}:/${side}${isReadOnly ? ':ro' : ''}`;
-    });
-    const program = ['-c', STORAGE_SCRIPT, 'sh', operation, ...SIDES.map((side) => directoryOf(container, side))];
-    return `${HELPER_OPTIONS} ${[...mounts, container.image, ...program].map(quoting/* quote */.hD).join(' ')}`;
-}
-function printedCommand(host, container, steps, names) {
-    const mounts = mountedSides(container).flatMap((side) => ['-v', `${container[side].source}:/${side}`]);
-    const run = [...(0,fleet/* dockerCommand */.Q2)(host), 'run', '--rm', '--network=none', ...mounts, '--entrypoint', 'sh'];
-    const operands = names.length === 0 ? '' : ` sh ${(0,remedy/* shellWords */.CH)(names)}`;
-    return `${(0,remedy/* shellWords */.CH)([...run, container.imageName])} -ec ${(0,quoting/* quote */.hD)(steps.join('; '))}${operands}`;
-}
-function reclaimCommand(host, container) {
-    const copies = mountedSides(container).map((side) => `${(0,remedy/* shellWords */.CH)([directoryOf(container, side)])}/${volumes/* RETIRED_STORAGE */.eE}*`);
-    return printedCommand(host, container, [`rm -rf ${copies.join(' ')}`], []);
-}
-function leftoverCommand(host, container, names, restores) {
-    const [from, to] = SIDES.map((side) => (0,remedy/* shellWords */.CH)([directoryOf(container, side)]));
-    const restore = [
-        `mkdir -pm700 ${to}/storage`,
-        `t=$(mktemp -d ${to}/${volumes/* RETIRED_STORAGE */.eE}.XXX)`,
-        'cp -at "$t" -- "$@"',
-        '(cd "$t"; mv -t ../storage -- "$@")',
-        'rmdir "$t"',
-    ];
-    const retire = `mv -t "$(mktemp -d ../${volumes/* RETIRED_STORAGE */.eE}.XXX)" -- "$@"`;
-    return printedCommand(host, container, [`cd ${from}/storage`, ...(restores ? restore : []), retire], names);
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/step-scripts.js
+
 
 
 
@@ -39842,17 +40237,17 @@ function writeJoinUrl({ host, project }, url) {
     const role = currentContainer(project)?.role ?? host.role;
     if (project.files.get('join-url') === url && joinUrlIn(project.env, role) === undefined) {
         const variable = role === 'server' ? 'K3S_JOIN_SERVER_URL' : 'K3S_URL';
-        return refuse(`The ${role} on ${host.name} takes its join URL from neither .env nor fleet-role.d/join-url. Set ${variable} to "${url}" in its Compose file and recreate the container.`);
+        return refuse(`The ${role} on ${host.name} takes its join URL from neither .env nor the file join-url. Set ${variable} to "${url}" in its Compose file and recreate the container.`);
     }
     const edits = editsForJoinUrl(project.env, role, (0,collection_settings/* urlForContainer */.uU)(host, role, url));
-    return { script: writeRoleFilesScript({ 'join-url': url }) + editEnvScript(edits) };
+    return { script: writeRoleFilesScript(project, { 'join-url': url }) + editEnvScript(edits) };
 }
 function prepareService(context, step) {
     const { host, observed, project } = context;
     if (project.definitions[step.role] === null)
         return refuse(`The Compose files define no service that runs k3s ${step.role}. Add one, then retry.`);
     const settings = { ...step, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
-    const edits = writeRoleFilesScript({ 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);
+    const edits = writeRoleFilesScript(project, { 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);
     const create = runsK3s(context, step.role) ? '' : createContainerScript(project, step.role);
     return { script: edits + create, seconds: BUILD_SECONDS };
 }
@@ -39873,7 +40268,20 @@ function startService(context, role) {
         const name = project.containers[otherRole(role)]?.name;
         return refuse(`The container ${name} is still running k3s, and a host can run only one role. Stop it, then retry.`);
     }
-    return { script: createContainerScript(project, role) + START, seconds: BUILD_SECONDS };
+    const start = createContainerScript(project, role) + START;
+    return { script: start + switchOtherServicesScript(project, role), seconds: BUILD_SECONDS };
+}
+function switchOtherServicesScript({ definitions, otherServices }, role) {
+    const command = (owner, words) => {
+        const shared = definitions[otherRole(owner)]?.profiles ?? [];
+        const own = definitions[owner]?.profiles.filter((profile) => !shared.includes(profile)) ?? [];
+        const names = otherServices
+            .filter(({ profiles }) => profiles.length > 0 && profiles.every((profile) => own.includes(profile)))
+            .map(({ service }) => (0,quoting/* quote */.hD)(service));
+        const options = own.map((profile) => `--profile ${(0,quoting/* quote */.hD)(profile)}`);
+        return names.length === 0 ? '' : `compose ${options.join(' ')} ${words} ${names.join(' ')} >&2 || :\n`;
+    };
+    return command(otherRole(role), 'stop') + command(role, 'up --detach --no-deps');
 }
 function refuseIfStartedSince(context, role) {
     const container = context.project.containers[role];
@@ -39889,8 +40297,8 @@ function stopService({ observed, project }, { role, backsUp }) {
     const stop = stopScript(container);
     if (stop === '')
         return NOTHING_TO_DO;
-    const lacksHolderFile = project.files.get('role') === '' && !project.files.has(HOLDER_FILE);
-    const recordHolder = lacksHolderFile ? recordHolderScript(observed) : '';
+    const lacksHolderFile = isFence(project.files.get('role')) && !project.files.has(HOLDER_FILE);
+    const recordHolder = lacksHolderFile ? recordHolderScript(project, observed) : '';
     return { script: recordHolder + stop, seconds: 120 };
 }
 function restartService(context, step) {
@@ -39901,7 +40309,9 @@ function restartService(context, step) {
     const isCrashing = step.replacesFailed === true || observedService(context, role)?.isCrashLooping === true;
     const requireImage = upgrade === null ? '' : requireImageScript(upgrade, isCrashing, step.keepsRelease);
     const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
-    const recordServers = role === 'server' ? recordServersScript(host) : '';
+    const servers = declaredNames(host).join(' ');
+    const isRecorded = role === 'agent' || project.files.get('servers') === servers;
+    const recordServers = isRecorded ? '' : writeRoleFilesScript(project, { servers });
     let recreate = configure + recordServers + createContainerScript(project, role);
     if (backsUp) {
         if (project.containers.server === null)
@@ -39962,15 +40372,14 @@ function createContainerScript({ containers, definitions }, role) {
 function stopScript(container) {
     return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
 }
-function recordServersScript(host) {
-    return writeRoleFilesScript({ servers: declaredNames(host).join(' ') });
-}
 function isStartedSince(before, container) {
     return before.instance !== instanceOf(container) && container.restarts <= before.restarts;
 }
 
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
+// EXTERNAL MODULE: ./lib/core/state/role-directory.js
+var role_directory = __webpack_require__(36123);
 // EXTERNAL MODULE: ./lib/core/text/sentences.js
 var sentences = __webpack_require__(84957);
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/compose/volumes/inspect.js
@@ -40106,6 +40515,7 @@ function listLostImages(change, stored, references) {
 
 
 
+
 const COPY_SECONDS = 24 * 3600;
 const JOB_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/volumes/storage-job.sh');
 const notCopied = (why) => (0,step_result/* failed */.g)(`The local-path volumes could not be copied: ${why}.`);
@@ -40121,18 +40531,19 @@ async function carryVolumes(own, role, observed) {
     if (holder === null)
         return carryFromUnknown(own, role, observed);
     if (holder === role && phase === 'copying') {
-        return withContainer(own, otherRole(role), (container) => copy_to_new_role_run(own, container, job(container, 'discard') + writeHolderScript(role, null)));
+        return withContainer(own, otherRole(role), (container, project) => copy_to_new_role_run(own, container, job(container, 'discard') + writeHolderScript(project, role, null)));
     }
     if (fleet/* ROLES */.gg.some((each) => mayWrite(observed, each)))
-        return refuseRunning(own, phase === 'copied' ? holder : role);
+        return refuseRunning(own, phase === 'copied' ? holder : role, observed);
     if (phase !== 'copied')
         return copy(own, role, observed);
-    const published = await withContainer(own, holder, (container) => publish(own, holder, container));
+    const published = await withContainer(own, holder, (container, project) => publish(own, holder, container, project));
     return published.ok && holder !== role ? copy(own, role, observed) : published;
 }
 async function copy(own, role, before) {
-    return withContainer(own, role, async (container) => {
-        const staged = await copy_to_new_role_run(own, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
+    return withContainer(own, role, async (container, project) => {
+        const stage = writeHolderScript(project, otherRole(role), 'copying') + job(container, 'stage');
+        const staged = await copy_to_new_role_run(own, container, stage);
         if (!staged.ok)
             return staged;
         const after = await observe(own);
@@ -40142,11 +40553,11 @@ async function copy(own, role, before) {
             return notCopied(after.services.why);
         if (after.roleFile !== 'nobody' || fleet/* ROLES */.gg.some((each) => mayWrite(after, each) || mayHaveRun(before, after, each)))
             return notCopied('k3s was started meanwhile. Run this again');
-        return publish(own, role, container);
+        return publish(own, role, container, project);
     });
 }
-function publish(own, role, container) {
-    const script = writeHolderScript(role, 'copied') + job(container, 'publish') + writeHolderScript(role, null);
+function publish(own, role, container, project) {
+    const script = writeHolderScript(project, role, 'copied') + job(container, 'publish') + writeHolderScript(project, role, null);
     return copy_to_new_role_run(own, container, script);
 }
 function mayWrite({ services }, role) {
@@ -40156,14 +40567,15 @@ function mayHaveRun(before, after, role) {
     const [first, last] = [before, after].map(({ services }) => (0,known/* valueOr */.dd)(services, null)?.[role]);
     return last?.guarded === false && first?.instance !== '' && first?.instance !== last.instance;
 }
-function refuseRunning(own, role) {
+function refuseRunning(own, role, observed) {
     return withContainer(own, role, async (container) => {
         const stored = await readStorage(own, container, 'list');
         if (stored.kind === 'unknown')
             return notCopied(stored.why);
         if (stored.value('from-volume').length === 0)
             return step_result/* IDLE */.n;
-        return notCopied(`k3s was started despite the fence. Delete ${holderPath(own)} on the host and run this again. ${(0,sentences/* capitalize */.ZH)((0,option_names/* commandFor */.Fw)('status'))} then shows how to restore what is left in ${container.from.source}`);
+        const remove = (0,role_directory/* inRoleDirectory */.d)(own.host, observed, `rm ${HOLDER_FILE}`);
+        return notCopied(`k3s was started despite the fence. Run "${remove}" on the host, and run this again. ${(0,sentences/* capitalize */.ZH)((0,option_names/* commandFor */.Fw)('status'))} then shows how to restore what is left in ${container.from.source}`);
     });
 }
 function carryFromUnknown(own, role, observed) {
@@ -40178,10 +40590,10 @@ function carryFromUnknown(own, role, observed) {
                 ...observed,
                 storage: { holder: otherRole(role), isSeparate: true, phase: null },
             });
-        return notCopied(`${container.from.source} and ${container.to.source} both have volumes, and nothing shows which are newer. Write the role that last ran pods, server or agent, to ${holderPath(own)} on the host, then run this again`);
+        const write = (0,role_directory/* inRoleDirectory */.d)(own.host, observed, `echo ROLE >${HOLDER_FILE}`);
+        return notCopied(`${container.from.source} and ${container.to.source} both have volumes, and nothing shows which are newer. Run "${write}" on the host, where ROLE is the one that last ran pods, server or agent. Then run this again`);
     });
 }
-const holderPath = ({ host }) => `${host.directory}/fleet-role.d/${HOLDER_FILE}`;
 async function withContainer(own, role, work, mayCreate = true) {
     const layout = await readLayout(own, role).catch(asUnknown);
     if (layout.kind === 'unknown')
@@ -40190,7 +40602,7 @@ async function withContainer(own, role, work, mayCreate = true) {
     if (container === null)
         return step_result/* IDLE */.n;
     if (container.to.state === 'known')
-        return work(container);
+        return work(container, project);
     if (!mayCreate)
         return notCopied(`Compose did not create the volume ${container.to.source}`);
     const create = `compose up --no-start --no-deps ${(0,quoting/* quote */.hD)(project.definitions[role]?.service ?? '')}`;
@@ -40250,16 +40662,16 @@ const compose = {
             case 'carry-volumes':
                 return carryVolumes(own, step.role, observed);
             case 'write-identity': {
-                const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
-                const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity };
-                return runStep(own, writeRoleFilesScript(files) + recordServers);
+                const project = await inspectBeforeWrite(own);
+                const servers = project.files.get('servers') ?? declaredNames(own.host).join(' ');
+                const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity, servers };
+                return runStep(own, writeRoleFilesScript(project, files));
             }
             case 'mark-recovery':
             case 'unmark-recovery':
             case 'record-recovery': {
                 const { name, text } = buildRecoveryFile(step);
-                const sync = text === null ? 'sync fleet-role.d' : `sync fleet-role.d fleet-role.d/${name}`;
-                return runStep(own, writeRoleFilesScript({ [name]: text }) + sync);
+                return runStep(own, writeRoleFilesScript(await inspectBeforeWrite(own), { [name]: text }, { syncs: true }));
             }
             case 'back-up-datastore':
             case 'reset-cluster':
@@ -40275,11 +40687,21 @@ const compose = {
         return [...(0,fleet/* dockerCommand */.Q2)(host), 'exec', '-i', container];
     },
 };
+async function inspectBeforeWrite(own) {
+    const project = await inspectProject(own);
+    const move = moveToVolumeScript(own.host, project);
+    if (move === '')
+        return project;
+    const moved = await runStep(own, move, 120);
+    if (!moved.ok)
+        throw new HostError(moved.reason);
+    return inspectProject(own);
+}
 async function inspectAndExecute(own, step, observed, template) {
     const changesGuards = step.action === 'install-guards' || step.action === 'remove-guards';
     if (changesGuards)
         own.inspections?.memory.forget();
-    let project = await inspectProject(own);
+    let project = await inspectBeforeWrite(own);
     const upgrade = changesGuards ? upgradeScript(project) : '';
     if (upgrade !== '') {
         const upgraded = await runStep(own, upgrade);
@@ -40313,10 +40735,10 @@ async function watchStart(own, step, start) {
     return { ...result, ...(await survivesStart(read).then((hasStarted) => (hasStarted ? step_result.OK : crashed), asFailure)) };
 }
 const notMoved = onHostError(({ message }) => (0,step_result/* failed */.g)(`The manifests could not be moved. ${message}`));
-async function fence({ connection, host }, observed) {
-    const createDirectory = `mkdir -p ${projectDirectory(host)}\n`;
-    const script = recordHolderScript(observed) + roleFileScript(host, '') + readBackScript('', observed);
-    return toStepResult(await connection.run(createDirectory + projectPreamble(host) + script, '', 120));
+async function fence(own, observed) {
+    const project = await inspectBeforeWrite(own);
+    const write = writeRoleFilesScript(project, { ...buildRoleFiles(own.host, ''), role: fenceText(own.host) });
+    return runStep(own, recordHolderScript(project, observed) + write, 120);
 }
 async function writeRole(own, role, observed) {
     const liftsFence = role !== null && observed.roleFile === 'nobody';
@@ -40325,18 +40747,12 @@ async function writeRole(own, role, observed) {
         if (!carried.ok)
             return carried;
     }
-    const removeHolderFile = writeRoleFilesScript({ [HOLDER_FILE]: null });
-    return runStep(own, roleFileScript(own.host, role) + removeHolderFile + readBackScript(role, observed), 120);
+    const files = { ...buildRoleFiles(own.host, role), [HOLDER_FILE]: null };
+    return runStep(own, writeRoleFilesScript(await inspectBeforeWrite(own), files), 120);
 }
-function roleFileScript(host, role) {
+function buildRoleFiles(host, role) {
     const servers = role === null ? null : declaredNames(host).join(' ');
-    return writeRoleFilesScript({ servers, 'applied-role': host.eligible === true ? role : null, role });
-}
-function readBackScript(role, { services }) {
-    const service = (0,known/* valueOr */.dd)(services, null)?.[role || 'server'];
-    if (role === null || !service?.guarded || service.name === '')
-        return '';
-    return `${(0,assets/* asset */.LY)('adapters/hosts/compose/role-read-back.sh')}await_role ${(0,quoting/* quote */.hD)(service.name)} ${(0,quoting/* quote */.hD)(role)}`;
+    return { servers, 'applied-role': host.eligible === true ? role : null, role };
 }
 async function runStep(own, script, seconds = 60) {
     return toStepResult(await runInProject(own, script, seconds));
@@ -40706,7 +41122,7 @@ function unquoted(word) {
     const plain = word.replace(/"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'/g, (_, double, single) => double ?? single);
     return plain.replace(/\\(.)/g, '$1').replace(/%%|\$\$/g, (pair) => pair.charAt(0));
 }
-function parseConfig(path, mode, text) {
+function settings_files_parseConfig(path, mode, text) {
     const file = { kind: 'config', path, mode, tail: '' };
     const document = (0,dist/* parseDocument */.Tp)(text, { uniqueKeys: false, logLevel: 'error' });
     const invalidAt = (offset = 0) => new Error(`${path} is not valid YAML: the error is at or before line ${text.slice(0, offset).split('\n').length}`);
@@ -41023,7 +41439,7 @@ async function digestOfFile(connection, path) {
     const output = (await run(connection, DIGEST_SCRIPT, [path])).trim();
     return output === 'absent' ? null : output.slice(0, 64);
 }
-async function readFiles(connection, paths) {
+async function files_readFiles(connection, paths) {
     if (paths.length === 0)
         return new Map();
     return byPath((await collectEntries(connection, 'texts', paths)).filter(({ path }) => paths.includes(path)));
@@ -41427,8 +41843,8 @@ async function planNamedFiles(service, machine, peer, refreshes) {
         const paths = pending.map(({ path }) => path);
         const peerPaths = paths.filter((path) => usedByPeer.has(path));
         const [local, remote] = await Promise.all([
-            readFiles(machine.connection, paths),
-            peer && readFiles(peer.connection, peerPaths),
+            files_readFiles(machine.connection, paths),
+            peer && files_readFiles(peer.connection, peerPaths),
         ]);
         found.existing.push(...local.values());
         pending = pending.flatMap((reference) => {
@@ -41444,7 +41860,7 @@ async function planNamedFiles(service, machine, peer, refreshes) {
 async function addAgentFile(search, agent, reference) {
     const { machine, usedByPeer, found } = search;
     const { path, isSecret } = reference;
-    const theirs = usedByPeer.has(path) ? (await readFiles(agent.connection, [path])).get(path) : undefined;
+    const theirs = usedByPeer.has(path) ? (await files_readFiles(agent.connection, [path])).get(path) : undefined;
     const { state, warnings } = await admitAgentFile(machine, agent, reference, theirs ? [theirs.text] : []);
     found.problems.push(...warnings);
     if (state === 'own')
@@ -41807,7 +42223,7 @@ function parseService(files, unit, paths, environment) {
         others: texts.filter(({ path }) => path.startsWith(first.path) && path !== command.path && !path.endsWith('/fleet-role.conf')),
         files: [
             ...environment.filter((path) => path !== JOIN_FILE).map((path) => parse(parseEnvironment, path)),
-            ...[config, ...configDropIns].map((path) => parse(parseConfig, path)),
+            ...[config, ...configDropIns].map((path) => parse(settings_files_parseConfig, path)),
             command,
         ],
     };
@@ -41822,7 +42238,7 @@ const NO_AGENT_BACKUP = { path: AGENT_BACKUP, mode: '600', text: null };
 async function saveAgentBackup(machine, changes) {
     const saved = readBackup(machine);
     const unsaved = changes.filter(({ path }) => !saved.some((file) => file.path === path));
-    const current = await readFiles(machine.connection, unsaved.map(({ path }) => path));
+    const current = await files_readFiles(machine.connection, unsaved.map(({ path }) => path));
     const originals = unsaved.flatMap(({ path, mode, text }) => {
         const original = current.get(path) ?? { path, mode, text: null };
         return original.text === text ? [] : original;
@@ -41834,7 +42250,7 @@ async function restoreAgentBackup(machine) {
     const added = machine.units.filter((unit) => saved.some(({ path, text }) => path === unit.path && text === null));
     for (const { unit } of added)
         await systemctl(machine, 'disable', unit);
-    const files = await readFiles(machine.connection, saved.map(({ path }) => path));
+    const files = await files_readFiles(machine.connection, saved.map(({ path }) => path));
     await ensureFiles({ ...machine, files }, saved);
     await run(machine.connection, 'systemctl daemon-reload');
     await ensureFiles(machine, [NO_AGENT_BACKUP]);
@@ -41967,7 +42383,7 @@ async function withAgentToken(config, machine, peer) {
 }
 async function readTokens({ connection, dataDir }, isDemoted) {
     const paths = ['token', 'agent-token', 'tls/server-ca.crt'].map((name) => `${dataDir}/server/${name}`);
-    const files = await readFiles(connection, paths);
+    const files = await files_readFiles(connection, paths);
     const [server, agent, authority] = paths.map((path) => files.get(path)?.text.trim());
     if (!server || !agent || !(isDemoted || authority))
         return null;
@@ -42163,7 +42579,7 @@ function sortByKey(settings) {
 }
 async function findClusterTokenFile(machine, service, member) {
     const read = async ({ connection }, path) => {
-        const token = (await readFiles(connection, [path])).get(path)?.text.trim() ?? '';
+        const token = (await files_readFiles(connection, [path])).get(path)?.text.trim() ?? '';
         (0,redact_secrets/* rememberSecret */.Gz)('token', token);
         return token;
     };
@@ -42191,7 +42607,7 @@ async function renamedUninstallScript({ connection }, former, service) {
     const [program] = former.files.filter(({ kind }) => kind === 'command').map(findProgram);
     if (from === to || program === undefined)
         return null;
-    const [script] = (await readFiles(connection, [`${external_node_path_.posix.dirname(program)}/${from}-uninstall.sh`])).values();
+    const [script] = (await files_readFiles(connection, [`${external_node_path_.posix.dirname(program)}/${from}-uninstall.sh`])).values();
     if (script === undefined)
         return null;
     const unitNames = /(?<=(?:disable|reset-failed|rc-update delete) )[\w-]+|[\w-]+(?=\.service|-uninstall\.sh)/g;
@@ -42410,7 +42826,7 @@ async function deriveWithoutPeer(machine, role, joinUrl, former) {
 }
 async function readServerToken({ connection, dataDir, host }, names = ['token']) {
     const paths = names.map((name) => `${dataDir}/server/${name}`);
-    const token = [...(await readFiles(connection, paths)).values()].map(({ text }) => text.trim()).find(Boolean);
+    const token = [...(await files_readFiles(connection, paths)).values()].map(({ text }) => text.trim()).find(Boolean);
     (0,redact_secrets/* rememberSecret */.Gz)('token', token ?? '');
     if (token !== undefined)
         return token;
@@ -43087,7 +43503,7 @@ async function restartToken(machine, role) {
     if (path) {
         if (isWrittenAtStart(path))
             return { token: (0,known/* unknown */.L5)('the unit writes it when it starts') };
-        const text = path.startsWith('/') ? (await readFiles(machine.connection, [path])).get(path)?.text : undefined;
+        const text = path.startsWith('/') ? (await files_readFiles(machine.connection, [path])).get(path)?.text : undefined;
         (0,redact_secrets/* rememberSecret */.Gz)('token', text?.trim() ?? '');
         return text === undefined ? { token: (0,known/* unknown */.L5)('its token file could not be read') } : foundIn(path, text);
     }
@@ -46141,7 +46557,7 @@ var repository = __webpack_require__(79633);
 // EXTERNAL MODULE: ./lib/core/fleet/addresses.js
 var addresses = __webpack_require__(2180);
 // EXTERNAL MODULE: ./lib/core/fleet/variables.js
-var variables = __webpack_require__(71185);
+var fleet_variables = __webpack_require__(71185);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/continuity.js
 var continuity = __webpack_require__(25726);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
@@ -46243,7 +46659,7 @@ var join_urls = __webpack_require__(11457);
 
 
 
-const MAY_NAME_ANY_ROLE = new RegExp(`^(?:fleet_role_|ansible_(?!ssh_\\w+_args)|${variables/* PREFIX */.H3}(?:headscale_|tls_sans$|node_))`);
+const MAY_NAME_ANY_ROLE = new RegExp(`^(?:fleet_role_|ansible_(?!ssh_\\w+_args)|${fleet_variables/* PREFIX */.H3}(?:headscale_|tls_sans$|node_))`);
 const EXPECTS_HOST = /(?:host(?:name)?|server|master|node|first|bootstrap|primary|leader|init|delegate|endpoint|url|ip|addr(?:ess)?|backend|peer)(?:e?s|_name)?$/i;
 const URL_HOST = /(?<=:\/\/|@)[\w.-]+(?=:\d|\/|\s)/g;
 function formerServerReferences(edit) {
@@ -46396,7 +46812,7 @@ function describeDisagreements({ inventory, after }, pin, disagreements, isRemov
     const addGroupTo = (key) => {
         const listed = key === 'agents' && (0,pins/* hasAutoAgents */.e5)(inventory, pin) ? [] : (pin[key] ?? []);
         const groups = [...new Set([...listed, group])].join(', ');
-        return `set "${key}: [${groups}]" under ${after.name} in ${variables/* PINS */.$x} (${after.pinnedAt?.file}:${after.pinnedAt?.line})`;
+        return `set "${key}: [${groups}]" under ${after.name} in ${fleet_variables/* PINS */.$x} (${after.pinnedAt?.file}:${after.pinnedAt?.line})`;
     };
     const include = addGroupTo(chooseKey(pin, found));
     const isExcludable = pin.roles !== 'order' &&
@@ -46404,18 +46820,18 @@ function describeDisagreements({ inventory, after }, pin, disagreements, isRemov
     const leaveOut = isExcludable ? addGroupTo('exclude') : `move ${it} out of the cluster's groups`;
     let message;
     if (isRemoval) {
-        message = `${subject} would be removed from ${after.name}, because ${variables/* PINS */.$x} does not cover that group, but ${evidence}. To keep ${it}, ${include}. To remove ${it}, delete ${it} from the inventory, or ${leaveOut}.`;
+        message = `${subject} would be removed from ${after.name}, because ${fleet_variables/* PINS */.$x} does not cover that group, but ${evidence}. To keep ${it}, ${include}. To remove ${it}, delete ${it} from the inventory, or ${leaveOut}.`;
     }
     else if (pinned === null) {
         const stopExcluding = pin.exclude?.includes(group) ? `take ${group} out of exclude, and ` : '';
-        message = `${variables/* PINS */.$x} leaves ${subject} out of ${after.name}, but ${evidence}. To add ${it}, ${stopExcluding}${include}.`;
+        message = `${fleet_variables/* PINS */.$x} leaves ${subject} out of ${after.name}, but ${evidence}. To add ${it}, ${stopExcluding}${include}.`;
     }
     else if (found === null) {
-        message = `${variables/* PINS */.$x} makes ${subject} ${describePlacement(pinned)} of ${after.name}, but neither a group name nor a variable suggests that role. To leave ${it} out, ${leaveOut}.`;
+        message = `${fleet_variables/* PINS */.$x} makes ${subject} ${describePlacement(pinned)} of ${after.name}, but neither a group name nor a variable suggests that role. To leave ${it} out, ${leaveOut}.`;
     }
     else {
         const fix = isByVariable ? `move ${it} to a group of that role` : include;
-        message = `${variables/* PINS */.$x} makes ${subject} ${describePlacement(pinned)} of ${after.name}, but ${evidence}. To use the suggested role, ${fix}.`;
+        message = `${fleet_variables/* PINS */.$x} makes ${subject} ${describePlacement(pinned)} of ${after.name}, but ${evidence}. To use the suggested role, ${fix}.`;
     }
     const location = inventory.groups.hostsOf(group).get(first.host) ?? discovered_cluster/* NO_LOCATION */.Yj;
     return { code: 'pin-differs', message, ...location, hosts };
@@ -46444,7 +46860,7 @@ function gainedGroups(base, head, host) {
     return groupsOf(head, host).filter((name) => !previous.includes(name));
 }
 function hasLeftItsGroup(base, head, { name, sources }) {
-    const group = groupsOf(base, name).find((each) => sources.get(variables/* ROLE_SOURCE */.Zh)?.value === `${variables/* ROLE_SOURCE */.Zh} ${each}`);
+    const group = groupsOf(base, name).find((each) => sources.get(fleet_variables/* ROLE_SOURCE */.Zh)?.value === `${fleet_variables/* ROLE_SOURCE */.Zh} ${each}`);
     if (group === undefined || groupsOf(head, name).includes(group))
         return false;
     return head.groups.get(group) !== undefined || gainedGroups(base, head, name).length === 0;
@@ -46454,7 +46870,7 @@ function removalProblems(edit) {
 }
 function lostRoleVariables({ removed, after, baseInventory, inventory }) {
     return removed.flatMap(({ name, sources }) => {
-        const names = sources.get(variables/* ROLE_SOURCE */.Zh)?.value === 'k3s_role' ? ['k3s_role', 'k3s_node_type'] : ['k3s_control_node'];
+        const names = sources.get(fleet_variables/* ROLE_SOURCE */.Zh)?.value === 'k3s_role' ? ['k3s_role', 'k3s_node_type'] : ['k3s_control_node'];
         const variable = names.find((each) => sources.has(each));
         const location = inventory.groups.hostsOf('all').get(name);
         if (variable === undefined || location === undefined)
@@ -46493,7 +46909,7 @@ function stillListed({ removed, after, inventory }) {
     return [...Map.groupBy(names, (name) => groups.directGroupsOf(name).join(', '))].map(([listed, hosts]) => {
         const location = groups.hostsOf('all').get(hosts[0] ?? '') ?? { file: null, line: null };
         const [is, it] = hosts.length === 1 ? ['is', 'it'] : ['are', 'them'];
-        const orPin = inventory.defines(variables/* PINS */.$x) ? `, or add the group to ${variables/* PINS */.$x}` : '';
+        const orPin = inventory.defines(fleet_variables/* PINS */.$x) ? `, or add the group to ${fleet_variables/* PINS */.$x}` : '';
         const message = `${(0,lists/* listNames */.Zv)(hosts)} will be removed from ${after.name}, but ${is} still in the inventory under ${listed}. To keep ${it} in the cluster, list ${it} in one of the cluster's groups${orPin}.`;
         return { code: 'removed-still-listed', message, ...location, hosts };
     });
@@ -46612,7 +47028,7 @@ function isCompatible(one, other) {
 }
 function unclearWarning({ name, discoverySummary }, { file, line, hosts }) {
     const subject = hosts.length > 0 ? `the role of ${(0,lists/* listNames */.Zv)(hosts)}` : `which groups belong to ${name}`;
-    const message = `After this edit, the inventory alone does not show ${subject}. ${discoverySummary} If that is not what you mean, edit ${variables/* PINS */.$x}.`;
+    const message = `After this edit, the inventory alone does not show ${subject}. ${discoverySummary} If that is not what you mean, edit ${fleet_variables/* PINS */.$x}.`;
     return { code: 'pin-differs', message, file, line, hosts };
 }
 
@@ -46627,9 +47043,9 @@ var rejection = __webpack_require__(74695);
 
 
 
-const STANDBY = `${variables/* PREFIX */.H3}headscale_standby_host`;
+const STANDBY = `${fleet_variables/* PREFIX */.H3}headscale_standby_host`;
 function nativeHostsWithoutDomain({ before, after, kept, inventory }) {
-    const lacksDomain = ({ name, runtime, sources }) => runtime === 'native' && !sources.has(variables/* ROLE_SOURCE */.Zh) && !inventory.valuesOf(name, collection_settings/* DOMAIN */.V2)[0]?.written;
+    const lacksDomain = ({ name, runtime, sources }) => runtime === 'native' && !sources.has(fleet_variables/* ROLE_SOURCE */.Zh) && !inventory.valuesOf(name, collection_settings/* DOMAIN */.V2)[0]?.written;
     const existing = new Set(kept.map(({ host }) => host));
     const added = after.hosts.filter((host) => !existing.has(host) && lacksDomain(host));
     const worksWithout = before.hosts.some(({ runtime, sources }) => runtime === 'native' && !sources.has(collection_settings/* DOMAIN */.V2));
@@ -46643,7 +47059,7 @@ function removedHeadscaleHosts({ after, removed, inventory }) {
     const member = after.hosts.find(({ headscale }) => headscale?.isInCluster === false);
     if (member === undefined)
         return [];
-    return [`${variables/* PREFIX */.H3}headscale_host`, STANDBY].flatMap((name) => {
+    return [`${fleet_variables/* PREFIX */.H3}headscale_host`, STANDBY].flatMap((name) => {
         const variable = inventory.resolve(member.name, name);
         const host = removed.find((each) => variable?.kind === 'known' && variable.value === each.name)?.name;
         if (variable === null || host === undefined || inventory.groups.hosts.has(host))
@@ -46693,6 +47109,8 @@ var compare_flags = __webpack_require__(3969);
 var node_flags = __webpack_require__(53268);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/advice.js
 var advice = __webpack_require__(67322);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
+var collection_override = __webpack_require__(85019);
 ;// CONCATENATED MODULE: ./lib/core/fleet/diff/setting-edits.js
 
 
@@ -46701,16 +47119,20 @@ var advice = __webpack_require__(67322);
 
 
 
-const UNREAD_SETTINGS = new RegExp(String.raw `^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface|${variables/* PREFIX */.H3}(?:etcd_(?:heartbeat_interval|election_timeout|peers_over_lan)|network_mode))$`);
+
+
+const UNREAD_SETTINGS = /^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface)$/;
 const OF_OTHER_ROLE = { server: /agent|worker/, agent: /server|master|etcd/ };
+const NETWORK_POLICY = `${fleet_variables/* PREFIX */.H3}network_policy_enforced`;
 function settingEdits(edit) {
     const edits = edit.kept.flatMap((pair) => (pair.old.role === pair.host.role ? compareSettings(edit, pair) : []));
     if (edits[0] === undefined)
         return [];
     const hosts = edits.map(({ host }) => host);
     const variables = [...new Set(edits.flatMap((each) => each.variables))];
+    const verb = variables.some((name) => name.startsWith(fleet_variables/* PREFIX */.H3)) ? 'may change' : 'changes';
     const sentences = [
-        `The edit of ${(0,lists/* formatList */.ki)(variables)} changes the k3s settings of ${(0,lists/* formatList */.ki)(hosts)}, which an apply does not write.`,
+        `The edit of ${(0,lists/* formatList */.ki)(variables)} ${verb} the k3s settings of ${(0,lists/* formatList */.ki)(hosts)}, which an apply does not write.`,
     ];
     if (edits.some(({ changesTaint }) => changesTaint))
         sentences.push('A restart does not change the taints of a Node either, so make that change with kubectl taint too.');
@@ -46728,22 +47150,27 @@ function compareSettings(edit, { old, host }) {
     const removed = before.filter((each) => !(0,node_flags/* hasFlag */.Lt)(after, each));
     const changed = [...after.filter((each) => !(0,node_flags/* hasFlag */.Lt)(before, each)), ...removed].filter(({ flag }) => !compare_flags/* MANAGED_FLAGS */.mp.includes(flag));
     const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
-    const names = [...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)];
+    const names = [...new Set([...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)])];
     const isEdited = (name) => textOf(edit.baseInventory.valuesOf(old.name, name)[0]?.written) !==
         textOf(edit.inventory.valuesOf(host.name, name)[0]?.written);
-    const isUnread = (name) => UNREAD_SETTINGS.test(name) && !OF_OTHER_ROLE[host.role].test(name);
+    const isUnread = (name) => UNREAD_SETTINGS.test(name) ? !OF_OTHER_ROLE[host.role].test(name) : (0,collection_settings/* mayBeK3sSetting */.i5)(name, host);
     const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
     const variables = [...changed.map(({ variable }) => variable), ...unread];
+    if (host.runtime === 'compose' && old.composeFiles.join() !== host.composeFiles.join())
+        variables.push(collection_override/* COMPOSE_FILES */.Zz);
     if (variables.length === 0)
         return [];
     const flags = changed.map(({ flag }) => flag);
     const written = before.map((each) => ({ ...each, place: (0,compare_flags/* placeOf */.$t)(each) }));
+    const critical = [...(0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9))];
+    if (unread.includes(NETWORK_POLICY))
+        critical.push('disable-network-policy');
     return [
         {
             host: host.name,
             variables,
             isDetectable: (0,compare_flags/* listDifferingFlags */.A)(after, written, written).length > 0,
-            critical: host.role === 'server' ? (0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)) : [],
+            critical: host.role === 'server' ? critical : [],
             changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
             removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),
         },
@@ -46826,7 +47253,7 @@ function sshAddresses({ after, kept, inventory }) {
             .namesOf(host.name)
             .find((name) => inventory.valuesOf(host.name, name)[0]?.written === old.address);
         const hint = variable === undefined ? '' : `, but ${variable} is still ${old.address}`;
-        const message = `The SSH address of ${host.name} changed${hint}. Join URLs with ${old.address} are kept unless the cluster reports that the node no longer has that address. To choose the join address, set ${variables/* PREFIX */.H3}node_address.`;
+        const message = `The SSH address of ${host.name} changed${hint}. Join URLs with ${old.address} are kept unless the cluster reports that the node no longer has that address. To choose the join address, set ${fleet_variables/* PREFIX */.H3}node_address.`;
         const { file, line } = host.sources.get('ansible_host') ?? host.location;
         return [{ code: 'ssh-address', message, file, line, hosts: [host.name] }];
     });
@@ -47326,8 +47753,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 121 modules
-var clients = __webpack_require__(39788);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 124 modules
+var clients = __webpack_require__(26141);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -47626,6 +48053,25 @@ class RunLock {
         if (!result.ok && !(expectsOutage && result.hasTimedOut) && !this.#outcome.hasFailure('lock-lost'))
             this.#outcome.fail({ kind: 'lock-lost', reason: result.reason });
         return result;
+    }
+    async lendDuring(execute) {
+        if (this.#lock === null)
+            return execute();
+        const lent = await this.#lock.lend();
+        if (!lent.ok)
+            return { ...lent, reason: `Could not release the Lease of exadev.github_runner: ${lent.reason}` };
+        const result = await execute();
+        if (this.#cluster.lockLoss.aborted)
+            return result;
+        const waits = result.ok && this.#outcome.allowed.continues;
+        const obstacle = await this.#lock.reclaim({ waits });
+        if (obstacle === null || obstacle.kind === 'cancelled')
+            return result;
+        if (waits)
+            this.#outcome.fail({ kind: 'lock-unavailable', reason: obstacle.message });
+        if (result.ok || obstacle.kind !== 'busy')
+            return result;
+        return { ...result, reason: `${result.reason} ${obstacle.message}` };
     }
     async release() {
         const lock = this.#lock;
@@ -49224,7 +49670,9 @@ async function executeStepsOfHost(run, batch, host, steps) {
         if (run.observer.hasSlept)
             break;
         const running = startStep(run, batch, step);
-        const result = rejectEndlessRepeat(run, step) ?? (await executeStep(step, createStepContext(run, batch.observations)));
+        const execute = () => executeStep(step, createStepContext(run, batch.observations));
+        const result = rejectEndlessRepeat(run, step) ??
+            (await (step.action === 'run-command' ? run.lock.lendDuring(execute) : execute()));
         if (!result.ok && run.observer.hasSlept && (await setAsideIfInterrupted(run, running)))
             break;
         if (!result.ok && (await hasAgentGoneOffline(run, step))) {
@@ -49438,7 +49886,7 @@ function describeNode({ members }, { node }, works) {
     return `Its Node is ${readiness} and ${node.unschedulable ? 'cordoned' : 'schedulable'}.`;
 }
 function describeFence(host) {
-    return host.isFenceEnforced
+    return host.isFenceEnforced && host.service('agent')?.guarded !== false
         ? 'It is fenced, so k3s cannot start there.'
         : 'It is fenced, but its guards are not active, so k3s can still start there.';
 }
@@ -52365,7 +52813,7 @@ class Progress {
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39788);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26141);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(91612);
 
 
@@ -55236,10 +55684,14 @@ var cluster_versions = __webpack_require__(53411);
 var finding = __webpack_require__(38668);
 // EXTERNAL MODULE: ./lib/core/diagnosis/views/status.js
 var views_status = __webpack_require__(63080);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
 var bad_release = __webpack_require__(40488);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(63518);
+// EXTERNAL MODULE: ./lib/core/text/lists.js
+var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/diagnosis/advice/host-commands.js
 var host_commands = __webpack_require__(95485);
 // EXTERNAL MODULE: ./lib/core/diagnosis/outage/advice.js + 1 modules
@@ -55260,8 +55712,6 @@ var rules_blockers = __webpack_require__(80596);
 var regaining_quorum = __webpack_require__(68498);
 // EXTERNAL MODULE: ./lib/core/state/etcd/voters.js
 var etcd_voters = __webpack_require__(14717);
-// EXTERNAL MODULE: ./lib/core/text/lists.js
-var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/status/fault.js
 var fault = __webpack_require__(50418);
 // EXTERNAL MODULE: ./lib/core/operations/advice.js + 1 modules
@@ -55401,8 +55851,6 @@ function explainFailingServers(facts, { quorum, datastore }, evidence, blockers)
 
 // EXTERNAL MODULE: ./lib/core/diagnosis/advice/disruption-warnings.js
 var disruption_warnings = __webpack_require__(13583);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
 ;// CONCATENATED MODULE: ./lib/core/status/datastore-problems.js
 
 
@@ -55500,6 +55948,8 @@ function checkSnapshotAge(facts, { snapshot }, evidence) {
 
 
 
+
+
 function findClusterProblems(facts, readings, evidence) {
     return [
         ...checkAvailability(facts, readings, evidence),
@@ -55551,16 +56001,40 @@ function checkApplyRecord({ members, state }, { lastApplied }) {
     return [(0,fault/* error */.z3)('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
 }
 function checkAdoption(facts, { enabled, lastApplied }) {
-    if (!enabled || lastApplied.state === 'unknown')
+    if (lastApplied.state === 'unknown')
         return [];
+    if (!enabled)
+        return checkFilesAfterTurningOff(facts);
     const guardWarnings = checkInactiveGuards(facts);
     const isAdoptionRecorded = lastApplied.state === 'found';
     const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
     const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
-    if (isAdoptionRecorded || awaitsRollout)
+    if (isAdoptionRecorded)
+        return [...checkRoleVolumes(facts), ...guardWarnings];
+    if (awaitsRollout)
         return guardWarnings;
     const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)('No apply is on record.', 'To adopt the cluster, run:', operations_remedy/* APPLY */.pJ));
     return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
+}
+function checkFilesAfterTurningOff({ hosts, isAdopted }) {
+    const affected = isAdopted ? [] : hosts.filter(({ current }) => current?.managedFiles === 'own');
+    if (affected.length === 0)
+        return [];
+    const message = `fleet-role is turned off, but its files remain on ${(0,lists/* listOf */.c3)(affected)}. To remove them, run ${(0,operations_remedy/* quoteCommands */.PH)(operations_remedy/* APPLY */.pJ)} with ${(0,option_names/* optionValue */.TN)('base-ref', 'COMMIT')}, where COMMIT is the last one that enables fleet-role.`;
+    return [(0,fault/* warning */.$e)('pending-change', (0,lists/* namesOf */.eZ)(affected), message)];
+}
+function checkRoleVolumes({ hosts }) {
+    const affected = hosts.filter(({ current, isHealthyVoter, isOnSqlite, runningRole }) => {
+        if (current?.roleVolume === undefined || current.obstacle !== null)
+            return false;
+        const lacksIdentity = (isHealthyVoter || isOnSqlite) && current.clusterId === null;
+        return (current.roleVolume.hasStrandedFiles || (runningRole !== null && (current.roleFile === null || lacksIdentity)));
+    });
+    if (affected.length === 0)
+        return [];
+    const cause = `The volume that k3s reads on ${(0,lists/* listOf */.c3)(affected)} lacks some of fleet-role's files, as after an update of the collection.`;
+    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)(cause, 'To restore them, run:', operations_remedy/* APPLY */.pJ));
+    return [{ code: 'guards-not-in-force', severity: 'warning', hosts: (0,lists/* namesOf */.eZ)(affected), advice }];
 }
 function checkInactiveGuards(facts) {
     return (0,views_status/* diagnoseCluster */.lw)(facts, 'adoption');
@@ -55940,7 +56414,7 @@ function readReadiness({ members }, host, service) {
 function readGuards({ current }, service) {
     if (service === null)
         return 'unknown';
-    if (service.guarded && current?.roleFile !== null)
+    if (service.guarded && current?.roleFile !== null && !current?.roleVolume?.hasStrandedFiles)
         return 'active';
     return current?.hasGuards ? 'inactive' : 'none';
 }

@@ -102,11 +102,12 @@ token_files() {
   done
 }
 
-# The server's files identify a former server. They come last, so that an interrupted purge finds the rest again.
+# The server's files identify a former server. They come last, so that an interrupted purge finds the rest again. The
+# collection's admin kubeconfig does so too, because a purge by an earlier release has left it behind.
 list() {
   [ ! -e server ] || ls server/ >/dev/null || return 1
   found=$(server_files) || return 1
-  ! printf '%s\n' "$found" | grep -q '^secret ' || { kubeconfigs; token_files; }
+  if [ -s admin-kubeconfig.yaml ] || printf '%s\n' "$found" | grep -q '^secret '; then kubeconfigs; token_files; fi
   printf '%s\n' "$found"
 }
 

@@ -21,10 +21,8 @@ replace_file() {
   printf '%s' "$3" >"$2.new" && chmod "$1" "$2.new" && mv -f "$2.new" "$2" || exit 1
 }
 
-# TEXT COMPOSE_FILE: writes the override unless it exists, and checks that it takes effect.
-write_override() {
-  mkdir -p fleet-role.d || exit 1
-  [ -e "$OVERRIDE" ] || replace_file 644 "$OVERRIDE" "$1"
-  mounts=$(COMPOSE_FILE=$2 compose --profile '*' config --no-interpolate) || exit 1
+# COMPOSE_FILE: checks that the override takes effect with this list of files.
+check_override() {
+  mounts=$(COMPOSE_FILE=$1 compose --profile '*' config --no-interpolate) || exit 1
   case $mounts in *"$ROLE_MOUNT"*) ;; *) echo "$OVERRIDE exists but does not mount $ROLE_MOUNT. Remove the file, then retry" >&2; exit 1 ;; esac
 }

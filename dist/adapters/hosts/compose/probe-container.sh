@@ -17,4 +17,4 @@ node_facts "$DATA"
 sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20 | sed 's/^/started /'
 if [ -e "$NODE_PASSWORD" ]; then password=$(cat "$NODE_PASSWORD") && echo "password $password"; else echo 'password '; fi
 [ ! -f "$DATA/$REGRADE_LEVEL" ] || echo "level $(head -n 1 "$DATA/$REGRADE_LEVEL")"
-if [ -f "$ROLE_MOUNT/role" ]; then echo "allows $(cat "$ROLE_MOUNT/role")"; else echo 'allows server'; fi
+if [ -f "$ROLE_MOUNT/role" ]; then echo "allows $(cat "$ROLE_MOUNT/role")"; else echo 'allows server' && echo unassigned; fi

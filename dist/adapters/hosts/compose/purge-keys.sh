@@ -7,9 +7,9 @@ helper() { docker run --rm --pull never --network none --user 0 --entrypoint /bi
 
 # in_container CONTAINER ACCESS IMAGE ARGUMENT...
 in_container() {
-  volumes=$1$2 output=$(variable "$1" K3S_KUBECONFIG_OUTPUT)
+  volumes=$1$2 access=$2 output=$(variable "$1" K3S_KUBECONFIG_OUTPUT)
   shift 2
-  helper --volumes-from "$volumes" "$@" "admin:${output:-$ADMIN_KUBECONFIG}"
+  with_kubeconfigs --volumes-from "$volumes" "$@" "admin:${output:-$ADMIN_KUBECONFIG}"
 }
 
 # in_volume SOURCE ACCESS IMAGE ARGUMENT...: for a server without a container. The kubeconfig is the collection's.
@@ -18,8 +18,20 @@ in_volume() {
   case $1 in /*) ls -d "$1" ;; *) docker volume inspect "$1" ;; esac >/dev/null || return 1
   volume=$1:$DATA$2 access=$2
   shift 2
-  [ ! -d kubeconfig ] || set -- --volume "$PWD/kubeconfig:/output$access" "$@" admin:/output/kubeconfig.yaml
-  helper --volume "$volume" "$@"
+  [ -n "$PUBLISHED_VOLUME" ] || [ ! -d kubeconfig ] ||
+    set -- --volume "$PWD/kubeconfig:/output$access" "$@" admin:/output/kubeconfig.yaml
+  with_kubeconfigs --volume "$volume" "$@"
+}
+
+# Since its release 3.22.3, the collection has k3s write the admin kubeconfig to the data directory. The entrypoint
+# copies it to a volume, and a service copies it from there to the project. That service would restore the project's
+# copy, so the volume's is deleted first.
+with_kubeconfigs() {
+  if [ -n "$PUBLISHED_VOLUME" ]; then
+    set -- --volume "$PUBLISHED_VOLUME:$PUBLISHED$access" "$@" "admin:$PUBLISHED/kubeconfig.yaml"
+    [ ! -d kubeconfig ] || set -- --volume "$PWD/kubeconfig:$PWD/kubeconfig$access" "$@" "admin:$PWD/kubeconfig/kubeconfig.yaml"
+  fi
+  helper "$@" "admin:$DATA/admin-kubeconfig.yaml"
 }
 
 # By default, k3s writes the admin kubeconfig to the container's own file system, which no other container can mount.

@@ -18,7 +18,7 @@ run_reset() {
     *)
       remove_container
       mkdir -p "$DIRECTORY" && echo server >"$DIRECTORY/role" || exit 1
-      for script in fleet-role.d/*.sh; do [ ! -f "$script" ] || cp -p "$script" "$DIRECTORY"/ || exit 1; done
+      for script in "$HOST_DIRECTORY"/*.sh; do [ ! -f "$script" ] || cp -p "$script" "$DIRECTORY"/ || exit 1; done
       launch
       ;;
   esac

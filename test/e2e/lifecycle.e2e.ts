@@ -520,8 +520,8 @@ stage('the next run reports no change', async () => {
 
 if (buildsImages) {
   stage('the playbook then recreates an agent as announced, and leaves the standby running', async () => {
-    const announced = announcedRestarts(turningOff);
-    expect.soft(announced).toEqual(expect.arrayContaining(HOSTS.filter((name) => !eligible.includes(name))));
+    // These hosts lose the override.
+    expect.soft(announcedRestarts(turningOff)).toEqual(expect.arrayContaining(['mini-1', 'mini-5']));
     if (eligible.length > 0) await expectQuietPlaybook(fleet, managed.inventory, eligible);
     await runCollectionPlaybook(fleet, managed.inventory, ['mini-5']);
     expect(await overrideEntries(fleet.machine('mini-5'))).toEqual([]);

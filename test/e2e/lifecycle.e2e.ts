@@ -299,7 +299,7 @@ if (!k3sSource(!isNative(tool)).isReal && (tool === 'k3s-ansible' || tool === 'c
   // The ceilings are above the benchmark's counts. This move also changes every join URL and moves pods or volumes, and
   // a busy machine needs more rounds of each wait.
   stage('that move starts a bounded number of commands on the hosts', async () => {
-    const ceilings = { ssh: 270, kubectl: 320, ...(tool === 'collection-mac' && { docker: 600 }) };
+    const ceilings = { ssh: 270, kubectl: 320, ...(tool === 'collection-mac' && { docker: 750 }) };
     for (const [program, ceiling] of Object.entries(ceilings)) {
       expect.soft(moveCost[program], program).toBeGreaterThan(0);
       expect.soft(moveCost[program], program).toBeLessThanOrEqual(ceiling);

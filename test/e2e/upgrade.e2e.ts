@@ -74,7 +74,8 @@ test.each(inject('isFullSuite') ? CASES : CASES.slice(0, 2))(
     // The containers of mini-2 and mini-3 were created with the URL of mini-1, which is now an agent.
     const kept = runtime === 'compose' ? 'join-url\n' : '';
     expect(await onAll(fleet, layout.leftovers)).toEqual(['', kept, kept, '']);
-    if (runtime === 'compose') expect(unwrapped(log)).toContain('fleet-role.d/join-url stays on mini-2, mini-3,');
+    if (runtime === 'compose')
+      expect(unwrapped(log)).toContain('join-url stays in the role directory on mini-2, mini-3,');
     expect(await records()).toEqual([]);
     const joinUrls = await onAll(fleet, layout.joinUrls);
     expect(joinUrls[0]).toContain(`//${fleet.machine('mini-2').address}:`);

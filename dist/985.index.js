@@ -56017,8 +56017,8 @@ function checkAdoption(facts, { enabled, lastApplied }) {
     return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
 }
 function checkFilesAfterTurningOff({ hosts, isAdopted }) {
-    const affected = isAdopted ? [] : hosts.filter(({ current }) => current?.managedFiles === 'own');
-    if (affected.length === 0)
+    const affected = hosts.filter(({ current }) => current?.roleVolume !== undefined && current.managedFiles === 'own');
+    if (isAdopted || affected.length === 0)
         return [];
     const message = `fleet-role is turned off, but its files remain on ${(0,lists/* listOf */.c3)(affected)}. To remove them, run ${(0,operations_remedy/* quoteCommands */.PH)(operations_remedy/* APPLY */.pJ)} with ${(0,option_names/* optionValue */.TN)('base-ref', 'COMMIT')}, where COMMIT is the last one that enables fleet-role.`;
     return [(0,fault/* warning */.$e)('pending-change', (0,lists/* namesOf */.eZ)(affected), message)];

@@ -116,9 +116,10 @@ function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings):
   return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
 }
 
+/** A release of fleet-role that did not know the role volume has left its files there when it was turned off. */
 function checkFilesAfterTurningOff({ hosts, isAdopted }: Facts): readonly Fault[] {
-  const affected = isAdopted ? [] : hosts.filter(({ current }) => current?.managedFiles === 'own');
-  if (affected.length === 0) return [];
+  const affected = hosts.filter(({ current }) => current?.roleVolume !== undefined && current.managedFiles === 'own');
+  if (isAdopted || affected.length === 0) return [];
   // An apply contacts the hosts of a disabled cluster only if its base enables fleet-role.
   const message = `fleet-role is turned off, but its files remain on ${listOf(affected)}. To remove them, run ${quoteCommands(APPLY)} with ${optionValue('base-ref', 'COMMIT')}, where COMMIT is the last one that enables fleet-role.`;
   return [warning('pending-change', namesOf(affected), message)];

@@ -18972,12 +18972,9 @@ var failed_voters = __webpack_require__(28469);
 var advice = __webpack_require__(85881);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
 var lost_hosts_absence = __webpack_require__(8345);
-// EXTERNAL MODULE: ./lib/core/state/role-directory.js
-var role_directory = __webpack_require__(36123);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/lost-hosts.js
-
 
 
 
@@ -19000,9 +18997,6 @@ function describeLoss(facts, host) {
     if (host.isMember && (0,lost_hosts_absence/* isGivenUp */.hF)(facts, host)) {
         const replacement = facts.hosts.some((each) => each.needsJoin) ? ', before its replacement joins' : '';
         const order = `${name} is declared lost, so it leaves etcd without a drain${replacement}.`;
-        const machine = host.observation?.kind === 'unreachable' ? host.observation.inspected : undefined;
-        if (machine !== undefined && (0,role_directory/* isRoleVolumeOffline */.k)(machine))
-            return `${order} It cannot be fenced while Docker is down there, and a watchdog may start Docker within minutes. Its server then stops at the tombstone of its removed member. After that, run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} to finish its change.`;
         return host.answersSsh || !facts.isAdopted
             ? order
             : `${order} If it is off, keep it off until the apply has finished.`;
@@ -19056,6 +19050,8 @@ var manual = __webpack_require__(24604);
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(32541);
+// EXTERNAL MODULE: ./lib/core/state/role-directory.js
+var role_directory = __webpack_require__(36123);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
 var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/headscale.js
@@ -19094,6 +19090,7 @@ function headscaleNotes(facts) {
 }
 
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/pending-work.js
+
 
 
 
@@ -19159,8 +19156,11 @@ function describeErrorAndFix(host, observation) {
 }
 function describeSkippedFormerServer(host, observation) {
     const { name, answersSsh } = host;
+    const unfenced = observation.inspected !== undefined && (0,role_directory/* isRoleVolumeOffline */.k)(observation.inspected)
+        ? ' It cannot be fenced without Docker, which a watchdog may start within minutes. Its server then idles, because its member is gone.'
+        : '';
     const state = answersSsh
-        ? `${describeErrorAndFix(host, observation)} ${name} stays set up as a server.`
+        ? `${describeErrorAndFix(host, observation)} ${name} stays set up as a server.${unfenced}`
         : `${name} stays set up as a server while it is away.`;
     const [when, ifNever] = answersSsh
         ? ['Once you have fixed that', 'If it is beyond repair, power it off,']

@@ -6,7 +6,6 @@ import { APPLY, quoteCommands, STATUS } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isAddedAgent, isGivenUp, listServersLeftDown } from '#core/state/lost-hosts/absence.js';
-import { isRoleVolumeOffline } from '#core/state/role-directory.js';
 import { namesOf } from '#core/text/lists.js';
 
 // The notes of a plan about hosts that are down. There are two kinds:
@@ -34,9 +33,6 @@ function describeLoss(facts: Facts, host: HostFacts): string | null {
   if (host.isMember && isGivenUp(facts, host)) {
     const replacement = facts.hosts.some((each) => each.needsJoin) ? ', before its replacement joins' : '';
     const order = `${name} is declared lost, so it leaves etcd without a drain${replacement}.`;
-    const machine = host.observation?.kind === 'unreachable' ? host.observation.inspected : undefined;
-    if (machine !== undefined && isRoleVolumeOffline(machine))
-      return `${order} It cannot be fenced while Docker is down there, and a watchdog may start Docker within minutes. Its server then stops at the tombstone of its removed member. After that, run ${quoteCommands(APPLY)} to finish its change.`;
     // An adoption has a warning of its own, which asks for more than keeping the machine off for the apply.
     return host.answersSsh || !facts.isAdopted
       ? order

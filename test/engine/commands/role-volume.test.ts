@@ -70,8 +70,7 @@ test('a lost server whose Docker is stopped is replaced without a fence, and ret
   session.state = quiesce(stopEngine(session.state, 'n3'));
   await session.run('move n3 n4 --lost');
   session.commit();
-  // A workflow prints only the final report.
-  expect(flat(await session.run('apply')).split('Applied:')[1]).toContain('cannot be fenced without Docker');
+  expect(flat(await session.run('apply'))).toContain('stays set up as a server. It cannot be fenced without Docker');
   expect([voters(), session.state.machines.n3.roleFile]).toEqual([['n1', 'n2', 'n4'], 'server']);
 
   session.state = quiesce(startEngine(session.state, 'n3'));

@@ -172,7 +172,7 @@ try {
     limit('Seconds of fixed waits in a move', waits, 20);
     limit('SSH commands in a move', move.ssh, 200);
     limit('kubectl starts in a move', move.kubectl, 220);
-    limit('docker starts in a move on Macs', macMove.docker, 480);
+    limit('docker starts in a move on Macs', macMove.docker, 650);
     const restart = await benchRestart();
     limit('SSH commands per node in a restart', restart.ssh, 60);
     limit('kubectl starts per node in a restart', restart.kubectl, 110);

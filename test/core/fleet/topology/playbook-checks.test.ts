@@ -248,6 +248,11 @@ test.each<Case>([
     change: { d: SERVER, e: SERVER },
   },
   {
+    edit: 'turn the controller on with one host that a string makes eligible',
+    hosts: { ...FOUR, d: { voter_eligible: 'true' } },
+    groupChange: CONTROLLER,
+  },
+  {
     edit: 'use values that cannot be resolved',
     groupVars: { ...CONTROLLER, voters: '{{ lookup("env", "N") }}', regrade: '{{ small }}' },
   },

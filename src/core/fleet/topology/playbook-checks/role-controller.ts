@@ -44,7 +44,7 @@ export function checkRoleController(hosts: readonly CheckedHost[], settings: Clu
     warnings.push(rejection(locate(MAX_SERVERS), [], reason, set(MAX_SERVERS, target + 1)));
   }
   const eligibleCount = hosts.filter(({ eligible }) => eligible === true).length;
-  if (eligibleCount === 0 || eligibleCount >= target) return warnings;
+  if (!hosts.some(isCountedAsEligible) || eligibleCount >= target) return warnings;
   const candidates = [...servers, ...hosts.filter(({ role }) => role === 'agent')].filter(({ eligible }) => !eligible);
   return [
     ...warnings,
@@ -54,6 +54,15 @@ export function checkRoleController(hosts: readonly CheckedHost[], settings: Clu
       value: true,
     }),
   ];
+}
+
+/**
+ * The assertion compares the variable with `True`, and passes if no host matches. A string does not match, and `true`
+ * is a string in an INI file.
+ */
+function isCountedAsEligible({ reader }: CheckedHost): boolean {
+  const value = reader.value(`${PREFIX}voter_eligible`);
+  return value === true || value === 1;
 }
 
 function isVoterCount(count: number): boolean {

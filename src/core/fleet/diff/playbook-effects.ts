@@ -12,6 +12,7 @@ import { canRunOneAtATime } from '../tools/advice.js';
 import { findManuallyRestartedServer, RECOVERY_PLAYBOOK } from '../tools/collection-headscale.js';
 import { isCollectionComposeHost, losesOverride, takesPartInController } from '../tools/collection-override.js';
 import { ONE_AT_A_TIME } from '../tools/tools.js';
+import { VariableReader } from '../variable-reader.js';
 import { PREFIX, ROLLOUT } from '../variables.js';
 import type { Edit } from './edit.js';
 
@@ -131,9 +132,22 @@ export function arcVariablesOnFormerServers({
       : onNoServer.flatMap((name) => valueIn(baseInventory, host.name, name) ?? []);
     if (variables[0] === undefined) return [];
     const { file, line } = isDemoted ? variables[0] : { file: null, line: null };
-    const message = `${host.name} will no longer be a server, but it has ${variables.map(({ name }) => name).join(' and ')}. The playbook installs ARC from that host and needs a server's kubeconfig. Move its github_runner_arc_ variables to ${after.servers[0] ?? 'a server'} or another server.`;
+    const message = `${host.name} will no longer be a server, but it has ${variables.map(({ name }) => name).join(' and ')}. The playbook installs ARC from that host and needs a server's kubeconfig. Move its github_runner_arc_ variables to ${after.servers[0] ?? 'a server'} or another server.${adviseOnReconciler(baseInventory, host)}`;
     return [{ code: 'arc-host', message, file, line, hosts: [host.name] }];
   });
+}
+
+const RECONCILER_LIMIT = 'github_runner_arc_reconciler_limit';
+
+/**
+ * The collection's reconciler deploys ARC as the host in its limit, and never updates its own CronJob. After the
+ * variables have moved, it therefore still runs as the old host, which has nothing to install.
+ */
+function adviseOnReconciler(baseInventory: Inventory, { name, location }: Host): string {
+  const reader = new VariableReader(baseInventory, name, location);
+  const runsAsHost = (reader.text(RECONCILER_LIMIT) ?? name) === name;
+  if (!reader.boolean('github_runner_arc_reconciler_enabled', false) || !runsAsHost) return '';
+  return ` Then set ${RECONCILER_LIMIT} to that server, and run arc.yml by hand. Until that run, the reconciler deploys nothing and may report success.`;
 }
 
 /**

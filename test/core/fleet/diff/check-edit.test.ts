@@ -137,6 +137,27 @@ describe("the collection's playbook", () => {
   });
 
   test.each([
+    ['a b d c ARC', 'enabled=true', 'c', true],
+    ['a b d', 'enabled=yes', 'c', true],
+    ['a b d', 'enabled=true', '"{{ unknown }}"', true],
+    ['a b d c ARC', 'enabled=false', 'c', false],
+    ['a b d c ARC', 'branch=main', 'c', false],
+    ['a b d c ARC', 'enabled=true', 'a', false],
+  ])(
+    '%s, with a reconciler with %s and the limit %s, advises a new limit: %s',
+    async (head, setting, limit, isAdvised) => {
+      const arc = ['orgs=[acme]', `reconciler_${setting}`, `reconciler_limit=${limit}`];
+      const files = (hosts: string) => ({
+        'hosts.ini': `[github_runner_cluster] ${hosts}\n`
+          .replace(/ (?!ARC)/g, '\n')
+          .replace('ARC', arc.map((each) => `github_runner_arc_${each}`).join(' ')),
+      });
+      const { message } = (await planEdit(files('a b c ARC d'), files(head))).warning('arc-host');
+      expect(message.includes('set github_runner_arc_reconciler_limit to that server')).toBe(isAdvised);
+    },
+  );
+
+  test.each([
     ['headscale_in_cluster', 'a b @bootstrap=true c d', 'a @bootstrap=true b c d'],
     ['headscale_in_cluster', 'b a c d', 'b a @bootstrap=true c d'],
     ['headscale_hosted', 'b c d a', 'b c d a [all:vars] @headscale_host=a'],

@@ -1,4 +1,5 @@
 import type { Host } from '#core/fleet/fleet.js';
+import { takesPartInController } from '#core/fleet/tools/collection-override.js';
 import type { MaintenanceRecord } from '#core/operations/restart-record.js';
 import { OK, type StepResult } from '#core/operations/step-result.js';
 import type { ServerObservation } from '#core/state/observed/cluster.js';
@@ -27,6 +28,7 @@ import type { ClusterOptions, ClusterStep } from './options.js';
 import { recordBaseline } from './pods/baseline.js';
 import { findOwnNodes, observeWorkloads } from './pods/workloads.js';
 import { probeCluster } from './preflight.js';
+import { markPlannedRestart, readRoleController } from './role-controller.js';
 
 /** One cluster's API, accessed with kubectl on its servers. Remote failures are returned, never thrown. */
 export interface ClusterApi {
@@ -91,12 +93,12 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
   return {
     observe: (server, topics) => observeServer(kubectlOf(server), topics),
     snapshot: (server, node, keepsAll) => saveSnapshot(kubectlOf(server), node, options.stepTimeoutSeconds, keepsAll),
-    executeStep(through, step, node, voters) {
+    async executeStep(through, step, node, voters) {
       const servers = { through: through.map(kubectlOf), voters: voters.map(kubectlOf) };
-      return executeStep(
-        { ...servers, step, node, watch: watches.takeFor(step), lockLoss: lockLoss.signal },
-        stepOptions,
-      );
+      const context = { ...servers, step, node, watch: watches.takeFor(step), lockLoss: lockLoss.signal };
+      const result = await executeStep(context, stepOptions);
+      if (step.marksRestart && node !== null) await markPlannedRestart(serversOf(through), node, options);
+      return result;
     },
     beginWatch: (through, host, node, voters) => watches.begin(host, serversOf(through), node, voters.map(kubectlOf)),
     record: (through, isManaged, pending) => record(serversOf(through), isManaged, options, pending),
@@ -115,16 +117,17 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
       if (acquired.kind === 'held') lock = acquired.lock;
       return acquired;
     },
-    lockState: (through) => readLockState(serversOf(through)),
+    lockState: (through) => readLockState(serversOf(through), options.clock()),
     probe: (through, addresses) => probeCluster(serversOf(through), addresses),
     verifyCertificateName: (server, name) => verifyCertificateName(kubectlOf(server), name),
     ownNodes: (through) => findOwnNodes(serversOf(through), options.runner),
-    observeWorkloads: (through) => observeWorkloads(serversOf(through), options.runnerSelector),
-    async publishedFitness(through) {
-      const status = ['configmap', 'fleet-role-status', '--namespace=github-runner-platform', '--ignore-not-found'];
-      const call = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };
-      const [result] = await serversOf(through).run([call]);
-      return result?.kind === 'ok' && result.text.trim() !== '' ? result.text : null;
+    async observeWorkloads(through) {
+      const [workloads, roleController] = await Promise.all([
+        observeWorkloads(serversOf(through), options.runnerSelector),
+        through.some(takesPartInController) ? readRoleController(serversOf(through)) : null,
+      ]);
+      return roleController?.setsVoteOnly ? { ...workloads, voteOnlyStatus: roleController.status } : workloads;
     },
+    publishedFitness: async (through) => (await readRoleController(serversOf(through)))?.status ?? null,
   };
 }

@@ -2,7 +2,10 @@ import type { ClusterAction, Step } from '#core/operations/step.js';
 import type { LastAppliedRecord } from '#core/state/observed/last-applied-record.js';
 import type { LockOptions } from './lock/cluster-lock.js';
 
-export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }>;
+export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }> & {
+  /** The executor sets this if the collection's role controller must know that the server's downtime was planned. */
+  readonly marksRestart?: boolean;
+};
 
 export interface ClusterOptions extends LockOptions {
   /** The record to store when the apply is complete. */

@@ -11,22 +11,36 @@ interface Published {
 /** The controller publishes every 15 seconds. */
 const MAX_AGE_MS = 600_000;
 
-/**
- * Reads the verdicts by node name from `status.json` in the ConfigMap `fleet-role-status`; null if it is stale or
- * invalid. The controller measures continuously with the same limits, so fleet-role need not measure again.
- */
-export function parsePublishedFitness(text: string, now: number): ReadonlyMap<string, Omit<Fitness, 'host'>> | null {
-  let status: { readonly last_run?: unknown; readonly hosts?: Readonly<Record<string, Published>> } | null;
+interface Status {
+  readonly last_run?: unknown;
+  readonly hosts?: Readonly<Record<string, Published>>;
+  /** `spells` has the times at which the Node has stopped being Ready, in seconds since 1970 and in order. */
+  readonly vote_only?: Readonly<Record<string, { readonly spells?: unknown }>>;
+}
+
+/** Parses `status.json` in the controller's ConfigMap; null if it is stale or invalid. */
+function parseStatus(text: string, now: number): Status | null {
   try {
-    status = JSON.parse(text);
+    const status: Status = JSON.parse(text);
+    // A missing or invalid time gives NaN, which is not recent either.
+    return now - Date.parse(String(status.last_run)) < MAX_AGE_MS ? status : null;
   } catch {
     return null;
   }
-  if (!status?.hosts) return null;
-  // A missing or invalid time gives NaN, which is not recent either.
-  const isRecent = now - Date.parse(String(status.last_run)) < MAX_AGE_MS;
-  if (!isRecent) return null;
-  return new Map(Object.entries(status.hosts).map(([node, published]) => [node, toFitness(published)]));
+}
+
+/** The verdicts by node name. The controller measures continuously with the same limits, so fleet-role need not. */
+export function parsePublishedFitness(text: string, now: number): ReadonlyMap<string, Omit<Fitness, 'host'>> | null {
+  const hosts = parseStatus(text, now)?.hosts;
+  return hosts ? new Map(Object.entries(hosts).map(([node, published]) => [node, toFitness(published)])) : null;
+}
+
+/** By node name, how many seconds ago the controller last saw the Node stop being Ready. NaN if it recalls no such time. */
+export function parseSecondsSinceOutage(text: string, now: number): ReadonlyMap<string, number> {
+  const nodes = Object.entries(parseStatus(text, now)?.vote_only ?? {});
+  return new Map(
+    nodes.map(([node, { spells }]) => [node, now / 1000 - Number(Array.isArray(spells) ? spells.at(-1) : undefined)]),
+  );
 }
 
 function toFitness({ role, verdict, reasons, figures = {} }: Published): Omit<Fitness, 'host'> {

@@ -80,4 +80,5 @@ export interface NodeBeforeRestart {
   /** The Node's first InternalIP. */
   readonly address?: string | undefined;
   readonly reachesKubelet?: boolean;
+  readonly taints?: readonly string[] | undefined;
 }

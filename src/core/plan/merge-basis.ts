@@ -7,8 +7,8 @@
 import { isOlderThan } from '#core/fleet/k3s-version.js';
 import { isBlocked } from '#core/preflight/check.js';
 import type { Intent } from '#core/state/cluster-state.js';
+import { isAmong } from '#core/state/observed/last-applied-record.js';
 import { listMarked, type StateRecord } from '#core/state/state-record.js';
-import { isAmong } from '#core/state/upgrade/progress.js';
 import { namesOf } from '#core/text/lists.js';
 import { planApplyAndUpgrade } from './apply-and-upgrade.js';
 import type { PlanInput } from './inputs/plan-inputs.js';

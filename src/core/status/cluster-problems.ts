@@ -12,6 +12,7 @@ import { badReleaseNotes } from '#core/plan/restart/maintenance/bad-release.js';
 import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
 import type { Facts } from '#core/state/facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
+import { describeSwap } from '#core/state/role-controller.js';
 import { listOf, namesOf } from '#core/text/lists.js';
 import { checkAvailability } from './availability.js';
 import { checkDatabase, checkServers, checkSnapshotAge } from './datastore-problems.js';
@@ -52,7 +53,7 @@ export function findClusterProblems(
   ];
 }
 
-function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: StatusEvidence): readonly Fault[] {
+function checkLock({ members }: Facts, readings: ClusterReadings, { lock, now }: StatusEvidence): readonly Fault[] {
   // The cluster's identity is read from its API. While that is down, the outage is the only error to report.
   if (lock.kind === 'unknown' && members.isApiUp) {
     const message =
@@ -61,6 +62,14 @@ function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: Stat
     return [error('unknown-state', [], message)];
   }
   if (readings.lock.state !== 'held') return [];
+  if (lock.kind === 'known' && lock.value.isSwap) {
+    const isStalled = lock.value.expiresAt < now;
+    return [
+      isStalled
+        ? error('locked', [], describeSwap(true))
+        : warning('locked', [], describeSwap(false), { kind: 'wait' }),
+    ];
+  }
   const message =
     'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
   return [warning('locked', [], message, { kind: 'wait' }, STATUS)];

@@ -40,7 +40,8 @@ export function evaluateStatus(
   const readings = readClusterValues(facts, evidence, enabled);
 
   // 1. Find the problems, with the fixes that the next apply would make or ask for.
-  const apply = planNextApply(input, state, readings.lock.state === 'held');
+  const isSwap = evidence.lock.kind === 'known' && evidence.lock.value.isSwap;
+  const apply = planNextApply(input, state, readings.lock.state === 'held' && !isSwap);
   const found = findProblems(facts, readings, evidence, apply);
   const situation = findSituation(apply, evidence);
   const hasError = found.some(({ severity }) => severity === 'error');

@@ -80,12 +80,12 @@ function readLastApplied({ members, state }: Facts): ClusterReadings['lastApplie
 
 function readLock(facts: Facts, { lock, now }: StatusEvidence): ClusterReadings['lock'] {
   if (lock.kind === 'unknown') return { state: 'unknown' };
-  const { holder, expiresAt } = lock.value;
+  const { holder, isSwap, expiresAt } = lock.value;
   if (holder === null) return { state: 'free' };
   // The holder has computed the expiry from its own clock, which may agree with this machine or with the hosts. The
   // lock counts as expired only if it has by both.
   const earliestNow = now - Math.max(0, compareClocks(facts).runnerError);
-  return { state: expiresAt < earliestNow ? 'expired' : 'held', holder };
+  return { state: expiresAt < earliestNow && !isSwap ? 'expired' : 'held', holder };
 }
 
 export function readHostStatus(facts: Facts, evidence: StatusEvidence, host: HostFacts): HostStatus {

@@ -104,6 +104,7 @@ async function executeInOrder(
     observations: new Map(facts.state.observed.hosts),
     notes,
     backups: [],
+    taintsAtDrain: new Map(),
   };
   for (const step of plan.steps) {
     if (outcome.failures.length > 0 || options.signal.aborted) break;

@@ -6,7 +6,6 @@ import type { Facts } from '#core/state/facts.js';
 import { valueOr } from '#core/state/observed/known.js';
 import { describeUnschedulable } from '#core/state/pods/unschedulable.js';
 import type { Workloads } from '#core/state/pods/workloads.js';
-import type { Clients } from './clients.js';
 
 /** After these steps, a pod may no longer fit the node that it ran on. */
 const CHANGES_PLACEMENT = ['sync-taints', 'sync-labels', 'clean-node', 'delete-node'] as const;
@@ -18,10 +17,10 @@ const CHANGES_PLACEMENT = ['sync-taints', 'sync-labels', 'clean-node', 'delete-n
 export async function checkForUnschedulablePods(
   facts: Facts,
   preflight: Preflight,
-  clients: Clients,
+  readWorkloads: () => Promise<Workloads>,
 ): Promise<readonly Note[]> {
   if (!mayHaveUnschedulablePods(facts, preflight)) return [];
-  const workloads = await clients.cluster.observeWorkloads(facts.members.apiServers);
+  const workloads = await readWorkloads();
   const message = describeUnschedulablePods(workloads);
   const notes = [...buildLostPodNotes(facts, valueOr(workloads.pods, []))];
   if (message !== null) notes.push({ code: 'pods-stranded', message, hosts: [] });

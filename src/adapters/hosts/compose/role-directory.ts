@@ -5,6 +5,7 @@
 // For example, the collection's override mounts fleet-role.d until its release 3.22.3, and the volume `fleet-role` since.
 
 import { posix } from 'node:path';
+import { COLLECTION_VOLUMES } from '#core/fleet/tools/collection.js';
 import { OVERRIDE } from '#core/fleet/tools/collection-override.js';
 import { isWithin } from '#core/state/volumes.js';
 import {
@@ -17,8 +18,6 @@ import {
   type RoleDirectory,
 } from './project.js';
 
-/** The collection introduced the volume of its role directory together with that of its entrypoint. */
-const COLLECTION_VOLUMES = { roles: 'fleet-role', entrypoint: 'node-files' };
 const MOUNT_FIX = `Mount ./${HOST_DIRECTORY} or one plain named volume there, in both services. If your playbook wrote this layout, update fleet-role.`;
 
 export interface DeclaredVolume {

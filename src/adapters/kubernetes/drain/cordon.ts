@@ -7,11 +7,13 @@
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import type { TakenOut } from '#core/state/observed/cluster.js';
 import { hasServerLabel } from '#core/state/pods/node-changes.js';
+import { formatTaint } from '#core/state/role-change/taints.js';
 import type { Servers } from '../kubectl/failover.js';
 import { json, type Query, query, runQuery } from '../kubectl/query.js';
 import { selectNode } from '../kubectl/table.js';
 import { CLEAR_RESTART_ANNOTATIONS, CORDON, parseTakenOut, TAKEN_OUT } from '../nodes/annotations.js';
 import { FIELD_MANAGER, patchNode } from '../nodes/patch-node.js';
+import { parseTaints, TAINTS } from '../nodes/taints.js';
 import { DNS_PODS, endHandover } from '../pods/dns.js';
 import { READY_FIELD } from '../pods/workloads.js';
 
@@ -26,6 +28,7 @@ export interface NodeState {
   /** The Node has the annotation `CORDON`, which may be stale. */
   readonly isAnnotated: boolean;
   readonly isServer: boolean;
+  readonly taints: readonly string[];
   /** Set while the node is both cordoned and marked as taken out. */
   readonly takenOut: TakenOut | undefined;
 }
@@ -46,6 +49,7 @@ const FIELDS = {
   run: `.metadata.annotations.${CORDON}`,
   takenOut: `.metadata.annotations.${TAKEN_OUT}`,
   managers: '.metadata.managedFields',
+  taints: TAINTS,
 };
 
 /** The result is empty if the Node does not exist. */
@@ -63,6 +67,7 @@ export function nodeQuery(node: string): Query<NodeState> {
       // A stale mark means that another client has cordoned the node since, so that cordon must stay.
       takenOut: mark && { ...mark, keepsCordon: mark.keepsCordon || isAnnotationStale(managers, TAKEN_OUT) },
       isServer: hasServerLabel(json(cells.labels, {})),
+      taints: (parseTaints(cells.taints) ?? []).map(formatTaint),
     };
   });
 }

@@ -35,3 +35,8 @@ export function rowsIn(result: KubectlResult | undefined, fields: readonly strin
   if (rows.some((row) => row.length !== fields.length)) return unknown('the kubectl output has an unexpected format');
   return known(rows.map((row) => new Map(fields.map((field, index) => [field, row[index] ?? '']))));
 }
+
+/** The JSONPath of an annotation. */
+export function annotationField(name: string): string {
+  return `.metadata.annotations.${name.replaceAll('.', '\\.')}`;
+}

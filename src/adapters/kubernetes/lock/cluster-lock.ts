@@ -8,16 +8,17 @@
 import { randomUUID } from 'node:crypto';
 import { type Clocks, readAwake, runningTime, sleptFromNow } from '#adapters/os/running-time.js';
 import { type WaitOptions, waitFor } from '#adapters/os/wait.js';
+import { COLLECTION_LEASE, SWAP_HOLDER } from '#core/fleet/tools/collection.js';
 import { optionToChange } from '#core/messages/option-names.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import { type Known, known, valueOr } from '#core/state/observed/known.js';
+import { describeSwap, THE_ROLE_CONTROLLER } from '#core/state/role-controller.js';
 import { quoteWords } from '#core/text/quoting.js';
 import { API_OUTAGE_SECONDS, despiteOutage } from '../kubectl/api-outage.js';
 import type { Servers } from '../kubectl/failover.js';
 import { DEFAULT_TIMEOUT_SECONDS } from '../kubectl/kubectl.js';
 import { formatMinutes } from '../kubectl/poll.js';
 import {
-  COLLECTION_LEASE,
   LEASE_SECONDS,
   type Lease,
   type LeaseVersion,
@@ -73,8 +74,20 @@ const RENEW_SECONDS = 15;
 export const LOCK_POLL_SECONDS = 5;
 /** A run pauses during an API outage, and gives up after this long. */
 const LOST_SECONDS = 300;
-/** Clock skew cannot explain a Lease that expired this long ago, so it is watched for `LEASE_SECONDS` at most. */
-const ABANDONED_SECONDS = 24 * 3600;
+const CLOCK_SKEW_SECONDS = 300;
+
+/**
+ * When the Lease counts as expired by the clock. A Lease of the collection can last an hour without a renewal, so only the
+ * clock shows that its holder has left it, and the holder's clock may differ from this machine's.
+ */
+function expiryOf({ renewTime, seconds }: Lease): number {
+  return renewTime + (seconds > LEASE_SECONDS ? seconds + CLOCK_SKEW_SECONDS : seconds) * 1000;
+}
+
+/** How long the Lease must be seen unchanged before it has expired. No clock shortens that for fleet-role's own runs. */
+function secondsToWatch(lease: Lease, now: number): number {
+  return now > expiryOf(lease) ? Math.min(lease.seconds, LEASE_SECONDS) : lease.seconds;
+}
 
 export async function acquireLock(servers: Servers, options: LockOptions): Promise<AcquireResult> {
   const holder = `${options.run} ${randomUUID()}`;
@@ -87,8 +100,8 @@ type TakeResult =
   { readonly kind: 'taken'; readonly leases: readonly LeaseVersion[]; readonly takenAt: Moment } | NotAcquired;
 
 /**
- * Takes the Leases, or only the one named `only`, as soon as they are free or have gone unrenewed for a full duration.
- * Expiry is measured by adding up this run's own waits, so clock skew and clock adjustments of up to a day have no effect.
+ * Takes the Leases, or only the one named `only`, as soon as they are free or have expired. The Lease of a swap is
+ * never taken: the role controller would resume that swap beside this run's changes, and could leave etcd with four voters.
  */
 async function take(
   servers: Servers,
@@ -98,12 +111,11 @@ async function take(
   const { clock, sleep, signal, only } = options;
   // By resourceVersion, which every renewal changes: how many seconds this run had waited when it first saw it.
   const firstSeen = new Map<string, number>();
-  const isHeldAndUnexpired = (lease: Lease, waited: number): boolean => {
-    if (options.resetAt !== undefined && lease.renewTime < options.resetAt) return false;
-    const isAbandoned = (clock() - lease.renewTime) / 1000 > lease.seconds + ABANDONED_SECONDS;
-    const duration = isAbandoned ? Math.min(lease.seconds, LEASE_SECONDS) : lease.seconds;
-    const unchangedSeconds = waited - (firstSeen.get(lease.version) ?? waited);
-    return lease.holder !== '' && unchangedSeconds < duration;
+  const hasExpired = (lease: Lease, waited: number): boolean =>
+    waited - (firstSeen.get(lease.version) ?? waited) >= secondsToWatch(lease, clock());
+  const isHeld = (lease: Lease, waited: number): boolean => {
+    if (lease.holder === '' || (options.resetAt !== undefined && lease.renewTime < options.resetAt)) return false;
+    return lease.holder === SWAP_HOLDER || !hasExpired(lease, waited);
   };
   let lastReport = '';
   // How many seconds this run had waited when the API began to fail. Null while it works.
@@ -117,15 +129,12 @@ async function take(
     let request = leases.kind === 'unknown' ? failed(leases.why) : OK;
     const current = valueOr(leases, []);
     for (const { version } of current) firstSeen.set(version, firstSeen.get(version) ?? waited);
-    const other = current.find((lease) => isHeldAndUnexpired(lease, waited));
+    const other = current.find((lease) => isHeld(lease, waited));
     if (other !== undefined) {
-      const owner = `${withoutUuid(other.holder)} (Lease kube-system/${other.name})`;
-      if (waited >= options.lockTimeoutSeconds) {
-        const wait = waited > 0 ? ` This run waited ${formatMinutes(waited)}.` : '';
-        const message = `The cluster is locked by ${owner}.${wait} Retry when the lock is released, or increase ${optionToChange('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
-        return { kind: 'busy', message };
-      }
-      const report = `Waiting for ${owner} to release the lock.`;
+      if (other.holder === SWAP_HOLDER && hasExpired(other, waited))
+        return { kind: 'busy', message: describeSwap(true) };
+      if (waited >= options.lockTimeoutSeconds) return { kind: 'busy', message: describeBusy(other, waited, clock()) };
+      const report = `Waiting for ${describeOwner(other)} to release the lock.`;
       if (report !== lastReport) options.progress(report, options.lockTimeoutSeconds);
       lastReport = report;
     } else if (leases.kind === 'known') {
@@ -146,6 +155,18 @@ async function take(
     return null;
   };
   return (await waitFor(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
+}
+
+function describeOwner({ holder, name }: Lease): string {
+  return `${nameHolder(holder)} (Lease kube-system/${name})`;
+}
+
+function describeBusy(lease: Lease, waited: number, now: number): string {
+  if (lease.holder === SWAP_HOLDER) return describeSwap(now > expiryOf(lease));
+  const wait = waited > 0 ? ` This run waited ${formatMinutes(waited)}.` : '';
+  const minutes = Math.ceil((expiryOf(lease) - now) / 60_000);
+  const expiry = lease.seconds > LEASE_SECONDS && minutes > 0 ? ` or has expired, in ${minutes} min` : '';
+  return `The cluster is locked by ${describeOwner(lease)}.${wait} Retry when the lock is released${expiry}, or increase ${optionToChange('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', lease.name)}.`;
 }
 
 /** Reads the Lease named `only`, if it is in use. Without a name, reads all. */
@@ -219,7 +240,7 @@ function hold(
     const added = valueOr(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
     const taken = valueOr(leases, []).find((lease) => lease !== added && lease.holder !== holder);
     if (taken !== undefined) {
-      const cause = taken.holder === '' ? 'another client released it' : `${withoutUuid(taken.holder)} acquired it`;
+      const cause = taken.holder === '' ? 'another client released it' : `${nameHolder(taken.holder)} acquired it`;
       lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
       onLost?.(lostReason);
     }
@@ -309,6 +330,8 @@ export interface LockState {
   readonly version: string;
   /** Null if the lock is free. */
   readonly holder: string | null;
+  /** A swap holds the lock, which therefore stays held after it has expired. */
+  readonly isSwap: boolean;
   /** The lock has expired if its version stays the same for this long. */
   readonly seconds: number;
   /** When a held lock expires unless it is renewed, by its holder's clock; NaN if the Lease does not say. */
@@ -316,15 +339,17 @@ export interface LockState {
 }
 
 /** Nothing repeats this read, and no lock expires meanwhile, so a busy server gets as long as for any other query. */
-export async function readLockState(servers: Servers): Promise<Known<LockState>> {
+export async function readLockState(servers: Servers, now: number): Promise<Known<LockState>> {
   const leases = await readLeases(servers, DEFAULT_TIMEOUT_SECONDS);
   if (leases.kind === 'unknown') return leases;
   const held = leases.value.filter(({ holder }) => holder !== '');
+  const last = held.at(-1);
   return known({
     version: leases.value.map(({ version }) => version).join(),
-    holder: held[0] === undefined ? null : withoutUuid(held[0].holder),
-    seconds: Math.max(0, ...held.map(({ seconds }) => seconds)),
-    expiresAt: Math.max(0, ...held.map(({ renewTime, seconds }) => renewTime + seconds * 1000)),
+    holder: last === undefined ? null : nameHolder(last.holder),
+    isSwap: last?.holder === SWAP_HOLDER,
+    seconds: Math.max(0, ...held.map((lease) => secondsToWatch(lease, now))),
+    expiresAt: Math.max(0, ...held.map(expiryOf)),
   });
 }
 
@@ -332,6 +357,6 @@ function toStepResult(result: Known<unknown>): StepResult {
   return result.kind === 'known' ? OK : failed(result.why);
 }
 
-function withoutUuid(holder: string): string {
-  return holder.replace(/ [0-9a-f-]{36}$/, '');
+function nameHolder(holder: string): string {
+  return holder === SWAP_HOLDER ? THE_ROLE_CONTROLLER : holder.replace(/ [0-9a-f-]{36}$/, '');
 }

@@ -1,23 +1,23 @@
 // Reads and writes the Leases in kube-system that make up the cluster lock. cluster-lock.ts decides when to do so.
+//
+// One is fleet-role's own. The other is the collection's, which stops its playbook before that recreates a server, but not
+// before it rewrites a host's files or recreates an agent.
 
+import {
+  COLLECTION_LEASE,
+  PLATFORM_NAMESPACE,
+  SWAP_HOLDER,
+  SWAP_ID,
+  SWAP_NODES,
+} from '#core/fleet/tools/collection.js';
 import { type Known, known, unknown } from '#core/state/observed/known.js';
 import type { Servers } from '../kubectl/failover.js';
 import { create, type KubectlCall, mergePatch } from '../kubectl/kubectl.js';
 import { query, runQuery } from '../kubectl/query.js';
+import { annotationField } from '../kubectl/table.js';
 
 /** Prevents two fleet-role runs from changing a cluster at the same time. */
 export const OWN_LEASE = 'fleet-role';
-
-/**
- * The exadev.github_runner collection holds this Lease whenever it takes a server out, as in regrading or a Colima
- * resize, and refuses to do so while the Lease has another holder. So this lock stops its playbook before that recreates
- * a server, but not before it rewrites a host's files or recreates an agent.
- */
-export const COLLECTION_LEASE = 'fleet-regrade';
-/** The collection's node recovery does not mark the nodes in this comma-separated list as out of service. */
-const SWAP_NODES = 'github-runner.exadev.com/swap-nodes';
-/** If this namespace exists, the collection's Lease is required even if it has not been created yet. */
-const COLLECTION_NAMESPACE = 'github-runner-platform';
 /** A Lease expires this long after its last update. */
 export const LEASE_SECONDS = 60;
 /** Shorter than the renewal interval, so that one hung server cannot make the lock expire. */
@@ -29,13 +29,14 @@ const FIELDS = {
   holder: '.spec.holderIdentity',
   seconds: '.spec.leaseDurationSeconds',
   renewTime: '.spec.renewTime',
+  swap: annotationField(SWAP_ID),
 };
 
 export interface Lease {
   readonly name: string;
   /** Empty if the Lease does not exist yet. */
   readonly version: string;
-  /** Empty if the Lease is free. */
+  /** Empty if the Lease is free, and `SWAP_HOLDER` until a swap has ended, even if another client has written it since. */
   readonly holder: string;
   readonly seconds: number;
   /** Milliseconds since 1970 by the holder's clock; NaN if the Lease does not say. */
@@ -47,20 +48,21 @@ export type LeaseVersion = Pick<Lease, 'name' | 'version'>;
 /** Reads fleet-role's Lease and, if the collection is installed, the collection's. A missing one counts as free. */
 export async function readLeases(servers: Servers, seconds = REQUEST_SECONDS): Promise<Known<readonly Lease[]>> {
   const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);
-  const namespaces = ['namespaces/kube-system', `namespaces/${COLLECTION_NAMESPACE}`] as const;
+  const namespaces = ['namespaces/kube-system', `namespaces/${PLATFORM_NAMESPACE}`] as const;
   const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'] as const;
   const rows = await runQuery(servers, query(args, FIELDS, parseLease), seconds);
   if (rows.kind === 'unknown') return rows;
   const find = (name: string): Lease | undefined => rows.value.find((row) => row.name === name);
   // A missing Lease prints nothing, so kube-system is listed as proof that the query itself worked.
   if (find('kube-system') === undefined) return unknown('the API did not return the kube-system namespace');
-  const usesCollection = find(COLLECTION_LEASE) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
+  const usesCollection = find(COLLECTION_LEASE) !== undefined || find(PLATFORM_NAMESPACE) !== undefined;
   const inUse = usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE];
   return known(inUse.map((name) => find(name) ?? parseLease({ name })));
 }
 
-function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '' }): Lease {
-  return { name, version, holder, seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
+function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '', swap = '' }): Lease {
+  const times = { seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
+  return { name, version, holder: swap === '' ? holder : SWAP_HOLDER, ...times };
 }
 
 const PRINT_VERSION = '--output=jsonpath={.metadata.resourceVersion}';
@@ -87,12 +89,14 @@ export async function writeLeases(
 }
 
 function writeCall({ name, version }: LeaseVersion, spec: object, nodes: string): KubectlCall {
-  const annotations = name === COLLECTION_LEASE ? { [SWAP_NODES]: nodes || null } : undefined;
+  const isShared = name === COLLECTION_LEASE;
   if (version === '') {
-    // A null deletes an annotation only in a patch, so a new Lease gets none in that case.
-    const metadata = { name, namespace: 'kube-system', annotations: nodes === '' ? undefined : annotations };
+    const annotations = isShared && nodes !== '' ? { [SWAP_NODES]: nodes } : undefined;
+    const metadata = { name, namespace: 'kube-system', annotations };
     return create({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
   }
+  // A swap begins with a snapshot, so a recovery can restore a Lease that names one.
+  const annotations = isShared ? { [SWAP_NODES]: nodes || null, [SWAP_ID]: null } : undefined;
   const lease = ['leases.coordination.k8s.io', name, '--namespace=kube-system'];
   return { args: mergePatch(lease, { metadata: { resourceVersion: version, annotations }, spec }) };
 }

@@ -5,14 +5,13 @@ import { type Flag, itemsIn, SHORT_FLAGS } from '#core/fleet/node-flags.js';
 import { type NodeObservation, PRESSURES } from '#core/state/observed/cluster.js';
 import { ETCD_LABEL, SERVER_LABELS } from '#core/state/pods/node-changes.js';
 import { formatTaint, splitTaints } from '#core/state/role-change/taints.js';
-import type { Row } from '../kubectl/table.js';
+import { annotationField as annotation, type Row } from '../kubectl/table.js';
 import { BASELINE, BEFORE_RESTART, CORDON, parseBeforeRestart, parseTakenOut, TAKEN_OUT } from './annotations.js';
 import { passwordSecretOf, passwordVerifier } from './node-password.js';
 import { LAST_REMOVED_MEMBER, MEMBER_NAME, REMOVAL_REQUEST, SERVER_ANNOTATIONS } from './server-metadata.js';
 import { parseTaints, TAINTS } from './taints.js';
 
 const label = (name: string): string => `.metadata.labels.${name.replaceAll('.', '\\.')}`;
-const annotation = (name: string): string => `.metadata.annotations.${name.replaceAll('.', '\\.')}`;
 const condition = (type: string, field = 'status'): string => `.status.conditions[?(@.type=="${type}")].${field}`;
 
 const SERVER_FIELDS = [...SERVER_LABELS.map(label), ...SERVER_ANNOTATIONS.map(annotation)];

@@ -64,7 +64,8 @@ export const inactiveGuards: ClusterDetector = (facts) => {
 export const pendingRollout: ClusterDetector = (facts) => {
   const fix = adviseRollout(facts);
   const findings: ClusterFinding[] = [];
-  const agents = facts.hosts.filter((host) => host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true);
+  const hosts = facts.hosts.filter((host) => !host.leavesRolloutToUpgrade);
+  const agents = hosts.filter((host) => host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true);
   if (agents.length > 0) {
     const cause =
       agents.length === 1
@@ -72,7 +73,7 @@ export const pendingRollout: ClusterDetector = (facts) => {
         : `The agents on ${listOf(agents)} keep their old join URL until they restart with the new one.`;
     findings.push({ cause, fix, hosts: namesOf(agents) });
   }
-  const servers = facts.hosts.filter((host) => host.staleSettings.length > 0 && !host.needsManualRestart);
+  const servers = hosts.filter((host) => host.staleSettings.length > 0 && !host.needsManualRestart);
   if (servers.length > 0) {
     const containers = servers.length === 1 ? 'container' : 'containers';
     const variables = [...new Set(servers.flatMap((host) => host.staleSettings))].join(' and ');

@@ -1,7 +1,7 @@
 import { manualLink } from '#core/messages/manual.js';
 import { commandFor } from '#core/messages/option-names.js';
 import type { Warning } from '#core/messages/problem.js';
-import { namesOf } from '#core/text/lists.js';
+import { listNames, namesOf } from '#core/text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import type { Cluster, Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
@@ -9,7 +9,8 @@ import { adviseOnOldVersion, declareVersion } from '../tools/advice.js';
 import { findManuallyRestartedServer } from '../tools/collection-headscale.js';
 import { describeUncheckedRelease, issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
 import { adviseDowngrade, checkUpgradePath, exposuresByRole, mayGoBackInPlace } from '../upgrade/upgrade-path.js';
-import { UPGRADE } from '../variables.js';
+import { VariableReader } from '../variable-reader.js';
+import { PREFIX, UPGRADE } from '../variables.js';
 import type { Edit } from './edit.js';
 
 interface VersionEdits {
@@ -30,7 +31,7 @@ export function versionEdits(edit: Edit): VersionEdits {
     changes.push(change);
     const faults = upgradePathWarnings(edit, pairs, change);
     const advice = adviseOnVersion(edit, pairs, to ?? '', faults.length > 0);
-    warnings.push(...faults, versionChangeWarning(pairs, change, advice));
+    warnings.push(...faults, versionChangeWarning(pairs, change, advice), ...hostAgentWarnings(edit, pairs, to));
   }
   return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
@@ -68,6 +69,23 @@ function versionChangeWarning(pairs: Edit['kept'], { from, to, hosts }: VersionC
   const message = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}. ${advice}`;
   const { file, line } = declared ?? NO_LOCATION;
   return { code: 'version-change', message, file, line, hosts };
+}
+
+/** The collection's host agent replaces k3s only on a systemd agent, and only with all of these on. */
+const HOST_AGENT_RESTART = `${PREFIX}host_agent_restart`;
+const HOST_AGENT_SWITCHES = [`${PREFIX}host_agent`, `${PREFIX}host_agent_apply`, HOST_AGENT_RESTART];
+
+function hostAgentWarnings({ inventory }: Edit, pairs: Edit['kept'], version: string | null): readonly Warning[] {
+  const readers = pairs
+    .filter(({ host }) => host.runtime === 'native' && host.role === 'agent')
+    .map(({ host }) => new VariableReader(inventory, host.name, host.location))
+    .filter((reader) => HOST_AGENT_SWITCHES.every((name) => reader.boolean(name, false)));
+  if (readers[0] === undefined) return [];
+  const hosts = readers.map(({ host }) => host);
+  const message = `The host agent of exadev.github_runner can install ${version ?? 'another k3s release'} on ${listNames(hosts)} by itself after the merge. It does not wait for the servers, and does not stop if that release fails on another node. To prevent that, set ${HOST_AGENT_RESTART}: false in this edit.`;
+  return [
+    { code: 'host-agent-upgrades', message, ...readers[0].location(HOST_AGENT_RESTART), hosts, isOfflineOnly: true },
+  ];
 }
 
 /** `hasFault` says that another warning explains why the nodes cannot simply be upgraded to this version. */

@@ -4,6 +4,7 @@ import type { ClusterState } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import type { NodeObservation } from '#core/state/observed/cluster.js';
+import { listTaints } from '#core/state/observed/cluster.js';
 import { known } from '#core/state/observed/known.js';
 import { includesTaint, splitTaints } from '#core/state/role-change/taints.js';
 import { changeApiResponses, changeNode, nodesWithout, recordWith } from './api.js';
@@ -116,7 +117,7 @@ function predictEffect(facts: Facts, host: HostFacts, step: Step): Effect {
       if (host.node === null || step.takenOut === 'this') return {};
       return onNode({ hasBaseline: false, beforeRestart: undefined });
     case 'sync-taints': {
-      const current = [...(host.node?.taints ?? []), ...(host.node?.otherTaints ?? [])];
+      const current = listTaints(host.node);
       const untouched = current.filter((taint) => !includesTaint([...step.add, ...step.remove], taint));
       return onNode(splitTaints([...untouched, ...step.add]));
     }

@@ -1,5 +1,7 @@
 import type { Role } from '#core/fleet/fleet.js';
 import { changedValues } from '#core/fleet/node-flags.js';
+import { DESIRED_ROLE } from '#core/fleet/tools/collection.js';
+import { takesPartInController } from '#core/fleet/tools/collection-override.js';
 import type { ClusterAction } from '#core/operations/step.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -13,6 +15,7 @@ import { awaitsDemotion, isMovedByEdit } from './taints.js';
 export function metadataBeforeStart(facts: Facts, host: HostFacts, role: Role): readonly ClusterAction[] {
   if (host.node === null) return [];
   const actions = [...labelActions(facts, host, role)];
+  if (takesPartInController(host.host)) actions.push({ action: 'sync-labels', add: [], remove: [DESIRED_ROLE] });
   const taints = changedValues(roleFlags(facts.state.desired, host.name, role), 'node-taint');
   // A new server may be the only node that accepts pods for now. `nextTaintAction` then adds its taints later.
   const staysUntainted = role === 'server' && isMovedByEdit(host) && awaitsDemotion(facts, host);

@@ -3,6 +3,7 @@
 
 import { describeTolerance } from '#core/diagnosis/lost-hosts/failed-voters.js';
 import { quoteCommands, uncordon } from '#core/operations/remedy.js';
+import { hasGainedTaint } from '#core/plan/notes/taints.js';
 import type { TakeOutGoal } from '#core/plan/outline/goals.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import { quoteWords } from '#core/text/quoting.js';
@@ -39,8 +40,8 @@ export function summarizeDrainOrUncordon(
     const next = `When you have finished with the machine, run ${quoteCommands(uncordon(host))}.`;
     return { body: [`Done: ${host} is taken out, and can be turned off.`, ...caveats, ...firstFinding, next] };
   }
-  const staysCordoned = caveats.length > 0;
-  return { body: [`Done: ${host} is ${staysCordoned ? 'ready' : 'back in service'}.`, ...caveats, ...firstFinding] };
+  const takesPods = caveats.length === 0 && !hasGainedTaint(plan, host);
+  return { body: [`Done: ${host} is ${takesPods ? 'back in service' : 'ready'}.`, ...caveats, ...firstFinding] };
 }
 
 /**

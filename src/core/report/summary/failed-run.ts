@@ -1,6 +1,7 @@
 // The sentences that say which operation has failed, and in which state it leaves the cluster.
 
 import { isHostStep, isPrerequisite } from '#core/operations/step-properties.js';
+import { hasGainedTaint } from '#core/plan/notes/taints.js';
 import { changesRoles, type Goal } from '#core/plan/outline/goals.js';
 import type { ClusterHealth, ClusterPlan } from '#core/plan/plan.js';
 import type { PlannedStep } from '#core/plan/planned-step.js';
@@ -50,7 +51,8 @@ export function describeWhatFailed(report: RunReport, plan: ClusterPlan, host: s
   const needsRepair = selectFindings(plan).nodeStates.some(
     ({ brief, hosts }) => brief !== null && hosts.includes(host),
   );
-  return `The ${operation} failed on ${host}${wasRolledBack && !needsRepair ? ', which is back in service' : ''}.`;
+  const isBack = wasRolledBack && !needsRepair && !hasGainedTaint(plan, host);
+  return `The ${operation} failed on ${host}${isBack ? ', which is back in service' : ''}.`;
 }
 
 /** Names the goal that `step` belongs to. Its hosts are added unless the sentence goes on to name one of them. */

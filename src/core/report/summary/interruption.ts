@@ -13,6 +13,7 @@ import { manualLink } from '#core/messages/manual.js';
 import { commandFor } from '#core/messages/option-names.js';
 import type { Note } from '#core/operations/refusal.js';
 import { quoteCommands, shellWords } from '#core/operations/remedy.js';
+import { isStoppedByTaint } from '#core/plan/notes/taints.js';
 import { changesRoles, hasGoal } from '#core/plan/outline/goals.js';
 import { type ClusterPlan, hasBegunSteps } from '#core/plan/plan.js';
 import { firstSentence, sentence } from '#core/text/sentences.js';
@@ -140,7 +141,7 @@ function listChoices(report: RunReport, whole: ClusterPlan, invocation?: Invocat
 function describeWayBack(plan: ClusterPlan): string | null {
   if (plan.purpose.some((goal) => changesRoles(goal) && goal.kind !== 'rejoin'))
     return 'To give the change up, revert its commit.';
-  if (hasGoal(plan, 'upgrade'))
+  if (hasGoal(plan, 'upgrade') && !isStoppedByTaint(plan))
     return `To give this release up, see ${manualLink('docs/trouble/upgrade-problems.md#go-back')}.`;
   const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
   return abandon && hasGoal(plan, 'restart') ? `To give the restart up, run ${quoteCommands(abandon)}.` : null;

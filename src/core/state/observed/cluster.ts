@@ -102,6 +102,10 @@ export interface NodeObservation {
   readonly vpn?: { readonly hasNodeIp: boolean } | undefined;
 }
 
+export function listTaints(node: NodeObservation | null): readonly string[] {
+  return [...(node?.taints ?? []), ...(node?.otherTaints ?? [])];
+}
+
 /** The annotation with which `fleet-role drain` marks a Node as taken out of service. */
 export interface TakenOut {
   /** In ISO 8601; null if the stored time is unreadable. */

@@ -1,3 +1,4 @@
+import { parseK3sVersion, versionsDiffer } from '#core/fleet/k3s-version.js';
 import type { MaintenanceRecord, WayBack } from '#core/operations/restart-record.js';
 
 /** The apply record, which the cluster stores: the last complete apply, and the work that is unfinished. */
@@ -36,4 +37,14 @@ export function isSameWork(one: PendingWork, other: PendingWork): boolean {
 
 export function isCommit(value: unknown): boolean {
   return typeof value === 'string' && /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(value);
+}
+
+/** The exact releases among the versions that the cluster has stored. */
+export function listReleases(target: string | null | undefined): readonly string[] {
+  return (target?.split(', ') ?? []).filter((each) => parseK3sVersion(each) !== null);
+}
+
+/** Whether a version is one of those that the cluster has stored, however either is spelt. */
+export function isAmong(version: string, target: string | null | undefined): boolean {
+  return listReleases(target).some((each) => !versionsDiffer(each, version));
 }

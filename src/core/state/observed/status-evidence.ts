@@ -49,7 +49,7 @@ export interface StatusEvidence {
   readonly keys: ReadonlyMap<string, Known<LeftoverKeys>>;
   /** For each Compose host whose roles have separate local-path volumes. */
   readonly volumes: ReadonlyMap<string, Known<readonly LeftoverVolumes[]>>;
-  readonly lock: Known<{ readonly holder: string | null; readonly expiresAt: number }>;
+  readonly lock: Known<{ readonly holder: string | null; readonly isSwap: boolean; readonly expiresAt: number }>;
   /** Null while the API is down. */
   readonly workloads: Workloads | null;
   /** The nodes of this run's own pods. The status is evaluated as for a runner outside the cluster. */

@@ -1,4 +1,7 @@
-import { valueOr } from '../observed/known.js';
+import { VOTE_ONLY } from '#core/fleet/tools/collection.js';
+import { known, valueOr } from '../observed/known.js';
+import { END_VOTE_ONLY } from '../role-controller.js';
+import { applyChanges } from './node-changes.js';
 import { asReadyAndUncordoned, Placement } from './scheduling.js';
 import {
   hasRunnerOwner,
@@ -40,11 +43,30 @@ export function replaceablePods({ pods, scaleSets }: Workloads): readonly Pod[] 
 
 export const UNSCHEDULABLE_FIX = 'Add the toleration, label or capacity that is missing.';
 
+/** The cluster once the collection's role controller has lifted its taint from every server. */
+export function withoutVoteOnly(workloads: Workloads): Workloads {
+  if (workloads.nodes.kind === 'unknown') return workloads;
+  const lifts = workloads.nodes.value.map(({ name }) => ({ node: name, add: [], remove: [VOTE_ONLY] }));
+  return { ...workloads, nodes: known(applyChanges(workloads.nodes.value, lifts)) };
+}
+
+function placeOnAllNodes(workloads: Workloads): Placement {
+  const nodes = valueOr(workloads.nodes, []).map(asReadyAndUncordoned);
+  return new Placement(nodes, lastingPods(workloads), valueOr(workloads.volumes, []));
+}
+
+/** The pods and scale sets that have no node only because of that taint. */
+export function listKeptOutByVoteOnly(workloads: Workloads): readonly Placeable[] {
+  const [now, later] = [placeOnAllNodes(workloads), placeOnAllNodes(withoutVoteOnly(workloads))];
+  const waiting = [...replaceablePods(workloads).filter((pod) => pod.node === ''), ...valueOr(workloads.scaleSets, [])];
+  return waiting.filter((each) => !now.admits(each) && later.admits(each));
+}
+
 /** Names what is unschedulable now, with the fix; null if nothing is known to be. */
 export function describeUnschedulable(workloads: Workloads): string | null {
-  const { nodes, volumes, scaleSets } = workloads;
+  const { nodes, scaleSets } = workloads;
   if (nodes.kind === 'unknown') return null;
-  const placement = new Placement(nodes.value.map(asReadyAndUncordoned), lastingPods(workloads), valueOr(volumes, []));
+  const placement = placeOnAllNodes(workloads);
   const unscheduled = replaceablePods(workloads).filter((pod) => pod.node === '' && !placement.admits(pod));
   const scaleSetsWithoutNode = valueOr(scaleSets, []).filter((set) => !placement.admits(set));
   const descriptions = [...unscheduled, ...scaleSetsWithoutNode].map(
@@ -54,5 +76,7 @@ export function describeUnschedulable(workloads: Workloads): string | null {
   // A StatefulSet applies a new template to a pod only once that pod is ready.
   const isStateful = unscheduled.some(({ controller }) => controller?.kind === 'StatefulSet');
   const hint = isStateful ? ' After editing a StatefulSet, delete its Pending pod.' : '';
-  return `No node can run these pods: ${listObjects(descriptions)}. ${UNSCHEDULABLE_FIX}${hint}`;
+  const isTemporary = listKeptOutByVoteOnly(workloads).length === descriptions.length;
+  const fix = isTemporary ? `Wait until that taint is lifted, or ${END_VOTE_ONLY}.` : UNSCHEDULABLE_FIX + hint;
+  return `No node can run these pods: ${listObjects(descriptions)}. ${fix}`;
 }

@@ -6,6 +6,7 @@ import {
 } from '#core/operations/restart-record.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
+import { listTaints } from '../observed/cluster.js';
 
 // The progress of an unfinished restart or upgrade, which the cluster stores so that a later run can continue it. The
 // active host is the one whose restart has begun.
@@ -62,5 +63,7 @@ export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
 
 /** If a rollout has begun to restart the node and has not finished, a restart must restore what that rollout found. */
 export function nodeBeforeRestart({ node }: HostFacts): NodeBeforeRestart {
-  return node?.beforeRestart ?? { version: node?.version ?? undefined, address: node?.address };
+  return (
+    node?.beforeRestart ?? { version: node?.version ?? undefined, address: node?.address, taints: listTaints(node) }
+  );
 }

@@ -7,6 +7,7 @@ import type { Turn } from '#core/operations/step.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { isDeferred } from '../lost-hosts/absence.js';
+import { isAmong, listReleases } from '../observed/last-applied-record.js';
 import { currentMaintenance, ownMaintenance, stateBeforeRestart } from '../restart/maintenance-progress.js';
 
 // How far the nodes are from the declared k3s version, and whether an upgrade to it has gone wrong.
@@ -69,16 +70,6 @@ export function findManualUpgrade({ hosts }: Facts): HostFacts | undefined {
 /** The versions that the inventory declares for these hosts, as the cluster stores them. */
 export function formatTarget(hosts: readonly Host[]): string {
   return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');
-}
-
-/** The exact releases among the versions that the cluster has stored. */
-export function listReleases(target: string | null | undefined): readonly string[] {
-  return (target?.split(', ') ?? []).filter((each) => parseK3sVersion(each) !== null);
-}
-
-/** Whether a version is one of those that the cluster has stored, however either is spelt. */
-export function isAmong(version: string, target: string | null | undefined): boolean {
-  return listReleases(target).some((each) => !versionsDiffer(each, version));
 }
 
 /**

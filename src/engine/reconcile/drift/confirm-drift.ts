@@ -6,6 +6,7 @@ import { LOCK_POLL_SECONDS, type LockState } from '#adapters/kubernetes/lock/clu
 import { type WaitOptions, waitFor } from '#adapters/os/wait.js';
 import { UserError } from '#core/messages/errors.js';
 import { optionToChange } from '#core/messages/option-names.js';
+import { describeSwap } from '#core/state/role-controller.js';
 
 export interface ConfirmOptions<T> extends Pick<WaitOptions, 'sleep' | 'signal'> {
   /** Reads the lock through the servers that responded in an observation. Null if the API is unavailable. */
@@ -32,6 +33,9 @@ export async function confirmDrift<T>(first: T, options: ConfirmOptions<T>): Pro
 
     if (before !== null) watch.update(before, waitedSeconds);
     const holder = watch.holderAt(waitedSeconds);
+    // In the middle of a swap, the cluster differs from the inventory in ways that no apply may repair.
+    if (before?.isSwap && (holder === null || waitedSeconds >= lockTimeoutSeconds))
+      throw new UserError(`Cannot check drift. ${describeSwap(holder === null)}`);
     if (holder === null) {
       observation = await observe();
       const after = await readLock(observation);

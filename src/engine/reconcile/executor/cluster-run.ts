@@ -35,6 +35,8 @@ export interface ClusterRun {
   readonly notes: Note[];
   /** The run's etcd snapshots and SQLite backups that the record of a restart or an upgrade may name. */
   readonly backups: Backup[];
+  /** By host, the taints that its first drain has found, if any. */
+  readonly taintsAtDrain: Map<string, readonly string[]>;
   /** How often a step of each host has been put off, in batches that made no progress. */
   readonly postponements: Map<string, number>;
 }
@@ -61,6 +63,7 @@ export function createRun(first: Assessment, options: ApplyOptions, onStep: (cha
     preflight,
     notes: [],
     backups: [],
+    taintsAtDrain: new Map(),
     postponements: new Map(),
   };
 }
@@ -74,6 +77,7 @@ export function createStepContext(run: ClusterRun, observations: Map<string, Hos
     observations,
     notes: run.notes,
     backups: run.backups,
+    taintsAtDrain: run.taintsAtDrain,
     verifyLock: (expectsOutage) => run.lock.verifyOrAbort(undefined, { expectsOutage }),
     hasSlept: () => run.observer.hasSlept,
     signal: run.options.signal,

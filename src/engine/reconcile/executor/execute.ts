@@ -207,6 +207,6 @@ async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise
   const failed = upgrade && hasReleaseFailed(view.start.facts, upgrade, outcome.failedHosts) ? upgrade : null;
   if (outcome.allowed.continues && outcome.ending !== 'finished') await recordHaltedUpgrade(run, failed);
   if (view.policy.describesNodes && outcome.ending !== 'finished') noteNodeStates(run);
-  if (outcome.ending === 'finished') await noteRemainingWork(run);
+  await noteRemainingWork(run);
   return failed;
 }

@@ -6,9 +6,13 @@ import { expectsRunningService } from '#core/operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '#core/plan/notes/after-failure.js';
 import { leftoverKeysNotes } from '#core/plan/notes/former-servers.js';
 import { failedMigrationNotes } from '#core/plan/notes/sqlite-migration.js';
+import { gainedTaintNotes } from '#core/plan/notes/taints.js';
 import { failedBeforeStart } from '#core/plan/restart/maintenance/roll-back.js';
 import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
 import { findStoppedHosts } from '#core/plan/role-change/rollback.js';
+import type { HostFacts } from '#core/state/host-facts.js';
+import type { Workloads } from '#core/state/pods/workloads.js';
+import { listTaintsBefore } from '#core/state/restart/gained-taints.js';
 import { quoteLogLine } from '#core/text/code-spans.js';
 import { checkForUnschedulablePods } from '../unschedulable-pods.js';
 import type { ClusterRun } from './cluster-run.js';
@@ -76,9 +80,31 @@ function isMaintenanceProgress({ code }: Note): boolean {
 }
 
 /**
- * After a run that finished, names what is left to the operator: the keys on former servers, and pods without a node.
+ * Names what is left to the operator: the restarted nodes that take no pods and, after a run that finished, the keys on
+ * former servers and the pods without a node.
  */
-export async function noteRemainingWork({ view, steps, preflight, notes, options }: ClusterRun): Promise<void> {
+export async function noteRemainingWork(run: ClusterRun): Promise<void> {
+  const { view, steps, outcome, preflight, notes, options } = run;
+  const facts = view.facts();
+  const expected = listExpectedTaints(run);
+  const observe = (): Promise<Workloads> => options.cluster.observeWorkloads(facts.members.apiServers);
+  const workloads = expected.size > 0 && outcome.allowed.continues && facts.members.isApiUp ? await observe() : null;
+  if (workloads !== null) notes.push(...gainedTaintNotes(workloads, expected));
+  if (outcome.ending !== 'finished') return;
   notes.push(...leftoverKeysNotes(view.start.facts, steps.started));
-  notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
+  notes.push(...(await checkForUnschedulablePods(facts, preflight.latest, async () => workloads ?? observe())));
+}
+
+/** For each node that the run has returned to service: its taints before the drain, and those that the run has added. */
+function listExpectedTaints({ view, steps, taintsAtDrain }: ClusterRun): ReadonlyMap<HostFacts, readonly string[]> {
+  const [start, end] = [view.start.facts, view.facts()];
+  const expected = new Map<HostFacts, readonly string[]>();
+  for (const [name, own] of Map.groupBy(steps.started, ({ host }) => host)) {
+    const [before, host] = [start.host(name), end.host(name)];
+    const isReturned = own.some((step) => step.action === 'await-workloads' && step.takenOut !== 'this');
+    if (!isReturned || !before?.node || host === undefined) continue;
+    const added = own.flatMap((step) => (step.action === 'sync-taints' ? step.add : []));
+    expected.set(host, [...listTaintsBefore(start, before), ...(taintsAtDrain.get(name) ?? []), ...added]);
+  }
+  return expected;
 }

@@ -24,6 +24,8 @@ export interface StepContext {
   readonly notes: Note[];
   /** Receives each backup that the record of a restart or an upgrade may name. */
   readonly backups: Backup[];
+  /** Receives the taints that a drain has found, by host. */
+  readonly taintsAtDrain: Map<string, readonly string[]>;
 }
 
 export type Backup = Omit<WayBack, 'release'>;

@@ -311,17 +311,66 @@ describe("the collection's Lease", () => {
     expect(await lock.verify()).toEqual(failed(expect.stringContaining('another client released it')));
   });
 
-  it('is taken over after a minute only if it expired over a day ago', async () => {
-    const hoursAgo = (hours: number): string => new Date(Date.now() - hours * 3_600_000).toISOString();
-    regrade('n2', 3600, hoursAgo(14));
+  const minutesAgo = (minutes: number): string => new Date(Date.now() - minutes * 60_000).toISOString();
+
+  it('is taken over after a minute only if it expired over five minutes ago', async () => {
+    regrade('n2', 3600, minutesAgo(61));
     expect(await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).toEqual({
       kind: 'busy',
-      message: expect.stringContaining('delete lease fleet-regrade'),
+      message: expect.stringMatching(/or has expired, in 3 min.*delete lease fleet-regrade/),
     });
     expect(cluster.progress).toHaveLength(1);
-    regrade('n2', 3600, hoursAgo(26));
+    regrade('n2', 3600, minutesAgo(66));
     expect(await until(acquire('run 1', { lockTimeoutSeconds: 50 }))).toMatchObject({ kind: 'busy' });
     expect(await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).toMatchObject({ kind: 'held' });
+  });
+
+  it.each([
+    [64, 3600, true],
+    [66, 60, false],
+  ])('of an hour, renewed %i minutes ago, is watched for %i seconds by a reader', async (minutes, watched, isHeld) => {
+    regrade('n2', 3600, minutesAgo(minutes));
+    const { value } = await until(cluster.api().lockState([N1]));
+    expect([value.seconds, value.expiresAt > Date.now()]).toEqual([watched, isHeld]);
+  });
+
+  describe('of a swap', () => {
+    const SWAP_ID = 'github-runner.exadev.com/swap-id';
+    const lease = () => cluster.get('leases.coordination.k8s.io', 'fleet-regrade', 'kube-system');
+    const leave = (name: string, minutes: number): void => {
+      regrade(name, 900, minutesAgo(minutes));
+      const metadata = { ...lease().metadata, annotations: { [SWAP_ID]: '20260301T110000Z-n2-n4' } };
+      cluster.put('leases.coordination.k8s.io', { ...lease(), metadata });
+    };
+
+    // A client that took the expired Lease with a patch has left the annotation.
+    it.each(['fleet-role', ''])('is never taken, with the holder "%s"', async (name) => {
+      leave(name, 3000);
+      const startedAt = Date.now();
+      expect(await until(acquire('run 1'))).toEqual({
+        kind: 'busy',
+        message: expect.stringContaining('finishes or undoes the swap once it runs again'),
+      });
+      expect(Date.now() - startedAt).toBeLessThan(90_000);
+      expect(holder('fleet-regrade')).toBe(name);
+    });
+
+    it('is waited for while the role controller works, and nobody is told to delete it', async () => {
+      leave('fleet-role', 0);
+      const { message } = await until(acquire('run 1', { lockTimeoutSeconds: 300 }));
+      expect(message).toContain('exec deploy/fleet-role -- /app/scripts/fleet-role.sh status');
+      expect(message).not.toContain('delete');
+      expect(cluster.progress[0]).toContain('Waiting for the role controller');
+    });
+
+    it('is taken by a recovery whose snapshot has brought it back, and then names no swap', async () => {
+      leave('fleet-role', 10);
+      const { lock } = await until(cluster.api().acquire(() => [N1], Date.now()));
+      await seconds(30);
+      expect(await lock.verify()).toEqual(OK);
+      await lock.release();
+      expect(lease().metadata.annotations?.[SWAP_ID]).toBeUndefined();
+    });
   });
 
   it('is respected for its full duration without renewals', async () => {

@@ -3,6 +3,7 @@ import type { Refusal } from '#core/operations/refusal.js';
 import { quoteCommands, remedyOf } from '#core/operations/remedy.js';
 import type { Intent, MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
+import { isAmong } from '#core/state/observed/last-applied-record.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import {
   findFailedNode,
@@ -10,7 +11,6 @@ import {
   findNodeAwaitingWorkloads,
   formatTarget,
   hasUnfinishedUpgrade,
-  isAmong,
   listHaltedHosts,
   runsNewerVersion,
   runsOlderVersion,

@@ -8,15 +8,11 @@ import type { WayBack } from '#core/operations/restart-record.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { listReleases } from '#core/state/observed/last-applied-record.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
-import {
-  continuesOnApply,
-  isHalted,
-  listReleases,
-  runsOlderVersion,
-  runsVersion,
-} from '#core/state/upgrade/progress.js';
+import { continuesOnApply, isHalted, runsOlderVersion, runsVersion } from '#core/state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '#core/state/upgrade/way-back.js';
+import { isStoppedByTaint } from '../../notes/taints.js';
 import type { ClusterPlan } from '../../plan.js';
 import {
   declareAgain,
@@ -64,6 +60,7 @@ export function withFailedUpgrade(
   const fault = describeFaultOfHost(host, upgrade.release, previous);
   const kind = isOlderThan(upgrade.release, previous ?? '') ? ('downgrade' as const) : ('upgrade' as const);
   let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
+  if (isStoppedByTaint(plan)) choices = [retry];
   // The older release is the way back itself, and no apply continues a downgrade.
   if (kind === 'downgrade') choices = [`To retry, fix that and run ${quoteCommands(command)}.`];
   const notes: Note[] = isApiUp

@@ -16,6 +16,7 @@ import {
 import type { MaintenanceRecord } from '#core/operations/restart-record.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { listReleases } from '#core/state/observed/last-applied-record.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import {
   findFailedNode,
@@ -23,7 +24,6 @@ import {
   findUnstartedRelease,
   isDown,
   isHalted,
-  listReleases,
   listTriedReleases,
   runsVersion,
   targetVersionOf,

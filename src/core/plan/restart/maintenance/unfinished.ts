@@ -1,6 +1,7 @@
 import { connectionFixOf } from '#core/diagnosis/host/access.js';
 import { withArticle } from '#core/fleet/fleet.js';
 import { isOlderThan } from '#core/fleet/k3s-version.js';
+import { VOTE_ONLY } from '#core/fleet/tools/collection.js';
 import { bareOption, optionToChange } from '#core/messages/option-names.js';
 import type { Note, Refusal } from '#core/operations/refusal.js';
 import {
@@ -16,19 +17,19 @@ import type { MaintenanceRequest } from '#core/state/cluster-state.js';
 import { listTakenOutHosts } from '#core/state/drain.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { isAmong, listReleases } from '#core/state/observed/last-applied-record.js';
 import { listObjects } from '#core/state/pods/workloads.js';
 import { currentMaintenance, openDeadline } from '#core/state/restart/maintenance-progress.js';
 import { isDriftCheck } from '#core/state/run-kind.js';
 import {
   continuesOnApply,
   findFailedNode,
+  findNodeAwaitingWorkloads,
   findUnstartedRelease,
   formatTarget,
   hasUpgradeFailed,
-  isAmong,
   isHalted,
   listHaltedHosts,
-  listReleases,
   runsNewerVersion,
   runsVersion,
   targetVersionOf,
@@ -134,10 +135,16 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
   // A run that is refused because of the record is another one, which the operator may prefer to the recorded one.
   if (!hasUpgradeFailed(facts) || request !== undefined)
     sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
-  else if (findFaultOfHost(facts) !== null) sentences.push(`${wayOn}.`);
+  else if (findFaultOfHost(facts) !== null || mayAwaitVoteOnly(facts)) sentences.push(`${wayOn}.`);
   else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, resume(record))}`);
   const remedy = orAbandon(record, record.usesCommand ? MANUAL : remedyOf(...commands));
   return { text: sentences.join(' '), remedy };
+}
+
+/** The upgrade waits for pods, which may have no node while a server has this taint. Going back would prolong that. */
+function mayAwaitVoteOnly(facts: Facts): boolean {
+  const isTainted = facts.hosts.some(({ node }) => node?.otherTaints?.includes(VOTE_ONLY));
+  return isTainted && findNodeAwaitingWorkloads(facts) !== undefined;
 }
 
 /** No working server restarts while a server is taken out. */

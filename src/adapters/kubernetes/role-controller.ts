@@ -1,0 +1,39 @@
+// What fleet-role reads from the role controller of exadev.github_runner, and what it tells that controller.
+
+import { PLATFORM_NAMESPACE, RESTARTED, ROLE_CONTROLLER } from '#core/fleet/tools/collection.js';
+import { valueOr } from '#core/state/observed/known.js';
+import { despiteOutage } from './kubectl/api-outage.js';
+import type { Servers } from './kubectl/failover.js';
+import { query, runQuery } from './kubectl/query.js';
+import { annotateNode } from './nodes/patch-node.js';
+import type { ClusterOptions } from './options.js';
+
+const STATUS_AND_DEPLOYMENT = query(
+  [
+    `configmaps/${ROLE_CONTROLLER.status}`,
+    `deployments.apps/${ROLE_CONTROLLER.name}`,
+    `--namespace=${PLATFORM_NAMESPACE}`,
+    '--ignore-not-found',
+  ],
+  {
+    name: '.metadata.name',
+    status: '.data.status\\.json',
+    voteOnly: `.spec.template.spec.containers[*].env[?(@.name=="${ROLE_CONTROLLER.voteOnlyVariable}")].value`,
+  },
+  (cells) => cells,
+);
+
+/** `status` is the JSON that the controller has last published. Null if there is none, or if it could not be read. */
+export async function readRoleController(
+  servers: Servers,
+): Promise<{ readonly status: string; readonly setsVoteOnly: boolean } | null> {
+  const rows = valueOr(await runQuery(servers, STATUS_AND_DEPLOYMENT), []);
+  const status = rows.find((row) => row.status !== '')?.status;
+  return status === undefined ? null : { status, setsVoteOnly: rows.every(({ voteOnly }) => voteOnly !== 'false') };
+}
+
+/** A failure is not returned. An API that rejects this write fails the run's next step too, and the restart has worked. */
+export async function markPlannedRestart(servers: Servers, node: string, options: ClusterOptions): Promise<void> {
+  const time = new Date(options.clock()).toISOString().replace(/\.\d+/, '');
+  await despiteOutage(options, () => annotateNode(servers, node, { [RESTARTED]: time }));
+}

@@ -7,7 +7,7 @@ export const THE_ROLE_CONTROLLER = 'the role controller of exadev.github_runner'
 
 /** An imperative clause. The role controller then lifts its taint `VOTE_ONLY`, and sets it no more. */
 export const END_VOTE_ONLY =
-  'set github_runner_arc_role_controller_vote_only: false and run the playbook exadev.github_runner.arc';
+  'set github_runner_arc_role_controller_vote_only: false and deploy that with the playbook arc.yml';
 
 /** Why a swap keeps the cluster locked, and how it ends. `isStalled` says that its Lease has expired. */
 export function describeSwap(isStalled: boolean): string {

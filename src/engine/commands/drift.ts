@@ -7,7 +7,9 @@
 //
 // `planDrift` decides the steps. They are reported as differences, and never executed.
 
+import type { LockState } from '#adapters/kubernetes/lock/cluster-lock.js';
 import { isUnapplied, isWorse } from '#core/diagnosis/views/drift.js';
+import { takesPartInController } from '#core/fleet/tools/collection-override.js';
 import type { PlanInput } from '#core/plan/inputs/plan-inputs.js';
 import type { RunReport } from '#core/report/run-report.js';
 import { valueOr } from '#core/state/observed/known.js';
@@ -58,14 +60,15 @@ async function assessBetweenApplies(
   }
 
   const needsConfirming = factsOf(first).members.hasUnfinishedApply || isWorse(rating?.severity ?? 'none', 'warning');
-  if (!needsConfirming) return first;
+  const readLock = async (assessment: Assessment): Promise<LockState | null> =>
+    valueOr(await clients.cluster.lockState(factsOf(assessment).members.apiServers), null);
+  // A swap that has stalled in its first steps causes no drift, but it blocks every apply.
+  const maySwap = input.desired.cluster.hosts.some(takesPartInController);
+  if (!needsConfirming && !(maySwap && (await readLock(first))?.isSwap)) return first;
   return io.during(phase, () =>
     confirmDrift(first, {
       observe,
-      async readLock(assessment) {
-        const { apiServers } = factsOf(assessment).members;
-        return valueOr(await clients.cluster.lockState(apiServers), null);
-      },
+      readLock,
       sleep: clients.sleep,
       signal: io.signal,
       lockTimeoutSeconds: settings.lockTimeout,

@@ -30,7 +30,7 @@ export function gainedTaintNotes(
       const message = `${effect} ${THE_ROLE_CONTROLLER} has set the taint ${taint}. It lifts that from a healthy server after 25 minutes to six hours. To end it now, ${END_VOTE_ONLY}.`;
       return { code: 'node-tainted', message, hosts, strandsPods: listKeptOutByVoteOnly(workloads).length > 0 };
     }
-    const owner = taint.startsWith('node.kubernetes.io/') ? 'Kubernetes' : 'another client';
+    const owner = /^node\.kubernetes\.io\/\w+-pressure:/.test(taint) ? 'Kubernetes' : 'another client';
     const message = `${effect} ${owner} has set the taint ${taint} since the drain. To see the Node's events, run ${quoteWords('kubectl', 'describe', 'node', group[0]?.node ?? '')}.`;
     return { code: 'node-tainted', message, hosts };
   });

@@ -7,6 +7,7 @@ import { isReadVariable, KNOWN_VARIABLES, PASSWORD_VARIABLES, PREFIX } from '#co
 import { Inventory } from '#core/inventory/inventory.js';
 import { headscaleKeyStep, headscalePolicySteps } from '#workstation/init/next-steps/headscale-steps.js';
 import { readMesh } from '#workstation/init/workflow/network.js';
+import { planEdit } from '../core/fleet/plan-edit.js';
 import { sketchFleet, sketchInventory } from '../helpers/inventory.js';
 import { offlinePlan } from '../helpers/tool-edit.js';
 import { read, sectionOf } from './markdown.js';
@@ -39,6 +40,15 @@ function planEveryLayout(): void {
   offlinePlan('k3s-ansible', 'sss', 'sss', { all: { apiserver_endpoint: '192.0.2.9' } });
 }
 
+/** A version edit for a systemd agent with a host agent. The same edit demotes the server that installs the runners. */
+async function planCollectionEdit(): Promise<void> {
+  const switches = ['host_agent', 'host_agent_apply'].map((name) => `${PREFIX}${name}=True`).join(' ');
+  const arc = 'github_runner_arc_orgs=example';
+  const fleet = (hosts: string, version: string) =>
+    `[github_runner_cluster] ${hosts} e ${PREFIX}node_mode=native ${switches} [all:vars] ${PREFIX}k3s_version=${version}`;
+  await planEdit(fleet(`a b c ${arc} d`, 'v1.33.5-k3s1'), fleet(`a b d c ${arc}`, 'v1.33.6-k3s1'));
+}
+
 function prepareHeadscaleWorkflow(): void {
   const sketch = { groupVars: OPTIONS, hosts: { mini1: {} } };
   const project = { inventory: sketchInventory(sketch), fleet: sketchFleet('head', sketch) };
@@ -60,9 +70,10 @@ function namesIn(text: string): readonly string[] {
 
 let readVariables: readonly string[];
 
-beforeAll(() => {
+beforeAll(async () => {
   const lookUp = vi.spyOn(Inventory.prototype, 'defines');
   planEveryLayout();
+  await planCollectionEdit();
   prepareHeadscaleWorkflow();
   const names = new Set([...lookUp.mock.calls.flat(), ...KNOWN_VARIABLES, ...PASSWORD_VARIABLES]);
   lookUp.mockRestore();

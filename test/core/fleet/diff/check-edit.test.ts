@@ -108,6 +108,25 @@ describe('versions', () => {
   ])('v1.33.4+k3s1 to %s warns %j', async (to, codes) => {
     expect((await planEdit(at('v1.33.4+k3s1'), at(to))).warningCodes).toEqual(codes);
   });
+
+  // Only c and d are agents under systemd, and d has turned its restarts off.
+  test.each([
+    ['host_agent host_agent_apply host_agent_restart', ['c']],
+    ['host_agent host_agent_restart', undefined],
+    ['host_agent_apply host_agent_restart', undefined],
+  ])('with %s, the host agent can upgrade %j', async (switches, hosts) => {
+    const fleet = (version: string) =>
+      [
+        '[github_runner_cluster] a @node_mode=native @node_role=server b c @node_mode=native d @node_mode=native @host_agent_restart=False',
+        '@max_servers=1',
+        `@k3s_version=${version}`,
+        ...switches.split(' ').map((name) => `@${name}=True`),
+      ]
+        .join(' [all:vars] ')
+        .replaceAll('@', 'github_runner_cluster_');
+    const plan = await planEdit(fleet('v1.33.4-k3s1'), fleet('v1.33.5-k3s1'));
+    expect([plan.result, plan.warning('host-agent-upgrades')?.hosts]).toEqual(['a | b c d', hosts]);
+  });
 });
 
 describe("the collection's playbook", () => {

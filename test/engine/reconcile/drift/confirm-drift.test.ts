@@ -79,3 +79,25 @@ test('the first observation stands after a cancellation or without an API', asyn
   isApiUp = false;
   expect(await until(confirm())).toBe('first');
 });
+
+function leaveLease(holderIdentity: string, minutesAgo: number): void {
+  const renewTime = new Date(Date.now() - minutesAgo * 60_000).toISOString();
+  const metadata = { name: 'fleet-regrade', namespace: 'kube-system' };
+  cluster.put('leases.coordination.k8s.io', {
+    metadata,
+    spec: { holderIdentity, leaseDurationSeconds: 900, renewTime },
+  });
+}
+
+test("the collection's Lease does not hide drift once it has expired", async () => {
+  leaveLease('server-turn/n1/0a1b', 21);
+  expect(await until(confirm())).toBe('drifted');
+});
+
+test.each([
+  [0, 'Let the controller finish or undo it'],
+  [600, 'finishes or undoes the swap once it runs again'],
+])('a swap that was renewed %i minutes ago is reported in place of drift', async (minutesAgo, advice) => {
+  leaveLease('fleet-role', minutesAgo);
+  expect(await until(confirm())).toContain(advice);
+});

@@ -177,6 +177,7 @@ describe('health', () => {
   test.each<[string, Scenario]>([
     ['not-adopted', { edit: unadopted }],
     ['locked', { lock: known({ holder: 'run 7', expiresAt: NOW + 1 }) }],
+    ['locked', { lock: known({ holder: 'the role controller', isSwap: true, expiresAt: NOW + 1 }) }],
     ['guards-not-in-force', { machines: { n2: { guarded: false } } }],
     ['guards-not-in-force', { edit: (state) => ({ ...state, record: false }), machines: { n2: { guarded: false } } }],
     [
@@ -247,6 +248,7 @@ describe('health', () => {
     ['unknown metrics', { datastores: { n2: { metrics: FAILED } } }, 'unknown-state', []],
     ['unknown alarms', { datastores: { n2: { health: FAILED } } }, 'unknown-state', []],
     ['unknown snapshots', { datastores: { n2: { snapshots: FAILED } } }, 'unknown-state', []],
+    ['a stalled swap', { lock: known({ holder: 'the role controller', isSwap: true, expiresAt: 0 }) }, 'locked', []],
     ['an unknown lock', { lock: FAILED }, 'unknown-state', []],
   ])('%s is an error', async (_, scenario, code, fixes) => {
     expect(await statusOf(scenario)).toMatchObject({ status: { healthy: false }, codes: [code], fixes });

@@ -3203,6 +3203,7 @@ function json(cell, missing) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   MX: () => (/* binding */ annotationField),
 /* harmony export */   Nn: () => (/* binding */ rowsIn),
 /* harmony export */   XL: () => (/* binding */ selectNode),
 /* harmony export */   tp: () => (/* binding */ table),
@@ -3232,6 +3233,9 @@ function rowsIn(result, fields) {
         return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_0__/* .unknown */ .L5)('the kubectl output has an unexpected format');
     return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_0__/* .known */ .eO)(rows.map((row) => new Map(fields.map((field, index) => [field, row[index] ?? '']))));
 }
+function annotationField(name) {
+    return `.metadata.annotations.${name.replaceAll('.', '\\.')}`;
+}
 
 
 /***/ }),
@@ -3253,12 +3257,16 @@ var external_node_crypto_ = __webpack_require__(77598);
 var running_time = __webpack_require__(92432);
 // EXTERNAL MODULE: ./lib/adapters/os/wait.js
 var wait = __webpack_require__(95070);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection.js
+var collection = __webpack_require__(23658);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
 var known = __webpack_require__(19209);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
 // EXTERNAL MODULE: ./lib/core/text/quoting.js
 var quoting = __webpack_require__(19692);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/api-outage.js
@@ -3269,14 +3277,15 @@ var kubectl = __webpack_require__(17550);
 var poll = __webpack_require__(11699);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/query.js
 var query = __webpack_require__(6756);
+// EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/table.js
+var table = __webpack_require__(74152);
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/lock/leases.js
 
 
 
+
+
 const OWN_LEASE = 'fleet-role';
-const COLLECTION_LEASE = 'fleet-regrade';
-const SWAP_NODES = 'github-runner.exadev.com/swap-nodes';
-const COLLECTION_NAMESPACE = 'github-runner-platform';
 const LEASE_SECONDS = 60;
 const REQUEST_SECONDS = 12;
 const FIELDS = {
@@ -3285,10 +3294,11 @@ const FIELDS = {
     holder: '.spec.holderIdentity',
     seconds: '.spec.leaseDurationSeconds',
     renewTime: '.spec.renewTime',
+    swap: (0,table/* annotationField */.MX)(collection/* SWAP_ID */.ce),
 };
 async function readLeases(servers, seconds = REQUEST_SECONDS) {
-    const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);
-    const namespaces = ['namespaces/kube-system', `namespaces/${COLLECTION_NAMESPACE}`];
+    const names = [OWN_LEASE, collection/* COLLECTION_LEASE */.eg].map((name) => `leases.coordination.k8s.io/${name}`);
+    const namespaces = ['namespaces/kube-system', `namespaces/${collection/* PLATFORM_NAMESPACE */.Gf}`];
     const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'];
     const rows = await (0,query/* runQuery */.GB)(servers, (0,query/* query */.P)(args, FIELDS, parseLease), seconds);
     if (rows.kind === 'unknown')
@@ -3296,12 +3306,13 @@ async function readLeases(servers, seconds = REQUEST_SECONDS) {
     const find = (name) => rows.value.find((row) => row.name === name);
     if (find('kube-system') === undefined)
         return (0,known/* unknown */.L5)('the API did not return the kube-system namespace');
-    const usesCollection = find(COLLECTION_LEASE) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
-    const inUse = usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE];
+    const usesCollection = find(collection/* COLLECTION_LEASE */.eg) !== undefined || find(collection/* PLATFORM_NAMESPACE */.Gf) !== undefined;
+    const inUse = usesCollection ? [OWN_LEASE, collection/* COLLECTION_LEASE */.eg] : [OWN_LEASE];
     return (0,known/* known */.eO)(inUse.map((name) => find(name) ?? parseLease({ name })));
 }
-function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '' }) {
-    return { name, version, holder, seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
+function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '', swap = '' }) {
+    const times = { seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
+    return { name, version, holder: swap === '' ? holder : collection/* SWAP_HOLDER */.zX, ...times };
 }
 const PRINT_VERSION = '--output=jsonpath={.metadata.resourceVersion}';
 async function writeLeases(servers, leases, spec, nodes = '') {
@@ -3314,11 +3325,13 @@ async function writeLeases(servers, leases, spec, nodes = '') {
     return (0,known/* known */.eO)(leases.map(({ name }, index) => ({ name, version: versions[index] ?? '' })));
 }
 function writeCall({ name, version }, spec, nodes) {
-    const annotations = name === COLLECTION_LEASE ? { [SWAP_NODES]: nodes || null } : undefined;
+    const isShared = name === collection/* COLLECTION_LEASE */.eg;
     if (version === '') {
-        const metadata = { name, namespace: 'kube-system', annotations: nodes === '' ? undefined : annotations };
+        const annotations = isShared && nodes !== '' ? { [collection/* SWAP_NODES */.WW]: nodes } : undefined;
+        const metadata = { name, namespace: 'kube-system', annotations };
         return (0,kubectl/* create */.vt)({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
     }
+    const annotations = isShared ? { [collection/* SWAP_NODES */.WW]: nodes || null, [collection/* SWAP_ID */.ce]: null } : undefined;
     const lease = ['leases.coordination.k8s.io', name, '--namespace=kube-system'];
     return { args: (0,kubectl/* mergePatch */.bW)(lease, { metadata: { resourceVersion: version, annotations }, spec }) };
 }
@@ -3339,10 +3352,18 @@ function specHeldBy(holder, now) {
 
 
 
+
+
 const RENEW_SECONDS = 15;
 const LOCK_POLL_SECONDS = 5;
 const LOST_SECONDS = 300;
-const ABANDONED_SECONDS = 24 * 3600;
+const CLOCK_SKEW_SECONDS = 300;
+function expiryOf({ renewTime, seconds }) {
+    return renewTime + (seconds > LEASE_SECONDS ? seconds + CLOCK_SKEW_SECONDS : seconds) * 1000;
+}
+function secondsToWatch(lease, now) {
+    return now > expiryOf(lease) ? Math.min(lease.seconds, LEASE_SECONDS) : lease.seconds;
+}
 async function acquireLock(servers, options) {
     const holder = `${options.run} ${(0,external_node_crypto_.randomUUID)()}`;
     const result = await take(servers, holder, { ...options, outageSeconds: api_outage/* API_OUTAGE_SECONDS */.XX });
@@ -3353,13 +3374,11 @@ async function acquireLock(servers, options) {
 async function take(servers, holder, options) {
     const { clock, sleep, signal, only } = options;
     const firstSeen = new Map();
-    const isHeldAndUnexpired = (lease, waited) => {
-        if (options.resetAt !== undefined && lease.renewTime < options.resetAt)
+    const hasExpired = (lease, waited) => waited - (firstSeen.get(lease.version) ?? waited) >= secondsToWatch(lease, clock());
+    const isHeld = (lease, waited) => {
+        if (lease.holder === '' || (options.resetAt !== undefined && lease.renewTime < options.resetAt))
             return false;
-        const isAbandoned = (clock() - lease.renewTime) / 1000 > lease.seconds + ABANDONED_SECONDS;
-        const duration = isAbandoned ? Math.min(lease.seconds, LEASE_SECONDS) : lease.seconds;
-        const unchangedSeconds = waited - (firstSeen.get(lease.version) ?? waited);
-        return lease.holder !== '' && unchangedSeconds < duration;
+        return lease.holder === collection/* SWAP_HOLDER */.zX || !hasExpired(lease, waited);
     };
     let lastReport = '';
     let failingSince = null;
@@ -3372,15 +3391,13 @@ async function take(servers, holder, options) {
         const current = (0,known/* valueOr */.dd)(leases, []);
         for (const { version } of current)
             firstSeen.set(version, firstSeen.get(version) ?? waited);
-        const other = current.find((lease) => isHeldAndUnexpired(lease, waited));
+        const other = current.find((lease) => isHeld(lease, waited));
         if (other !== undefined) {
-            const owner = `${withoutUuid(other.holder)} (Lease kube-system/${other.name})`;
-            if (waited >= options.lockTimeoutSeconds) {
-                const wait = waited > 0 ? ` This run waited ${(0,poll/* formatMinutes */.dp)(waited)}.` : '';
-                const message = `The cluster is locked by ${owner}.${wait} Retry when the lock is released, or increase ${(0,option_names/* optionToChange */.fN)('lock-timeout')}. If its holder is no longer running, run ${(0,quoting/* quoteWords */.AD)('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
-                return { kind: 'busy', message };
-            }
-            const report = `Waiting for ${owner} to release the lock.`;
+            if (other.holder === collection/* SWAP_HOLDER */.zX && hasExpired(other, waited))
+                return { kind: 'busy', message: (0,role_controller/* describeSwap */.X4)(true) };
+            if (waited >= options.lockTimeoutSeconds)
+                return { kind: 'busy', message: describeBusy(other, waited, clock()) };
+            const report = `Waiting for ${describeOwner(other)} to release the lock.`;
             if (report !== lastReport)
                 options.progress(report, options.lockTimeoutSeconds);
             lastReport = report;
@@ -3405,6 +3422,17 @@ async function take(servers, holder, options) {
     };
     return (await (0,wait/* waitFor */.fm)(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
 }
+function describeOwner({ holder, name }) {
+    return `${nameHolder(holder)} (Lease kube-system/${name})`;
+}
+function describeBusy(lease, waited, now) {
+    if (lease.holder === collection/* SWAP_HOLDER */.zX)
+        return (0,role_controller/* describeSwap */.X4)(now > expiryOf(lease));
+    const wait = waited > 0 ? ` This run waited ${(0,poll/* formatMinutes */.dp)(waited)}.` : '';
+    const minutes = Math.ceil((expiryOf(lease) - now) / 60_000);
+    const expiry = lease.seconds > LEASE_SECONDS && minutes > 0 ? ` or has expired, in ${minutes} min` : '';
+    return `The cluster is locked by ${describeOwner(lease)}.${wait} Retry when the lock is released${expiry}, or increase ${(0,option_names/* optionToChange */.fN)('lock-timeout')}. If its holder is no longer running, run ${(0,quoting/* quoteWords */.AD)('kubectl', '--namespace', 'kube-system', 'delete', 'lease', lease.name)}.`;
+}
 async function selectLeases(servers, only) {
     const leases = await readLeases(servers);
     return leases.kind === 'known' && only ? (0,known/* known */.eO)(leases.value.filter(({ name }) => name === only)) : leases;
@@ -3422,7 +3450,7 @@ function hold(servers, holder, acquired, renewedAt, options) {
     let lostReason = null;
     let wantedNodes = '';
     let writtenNodes = '';
-    const areNodesWritten = () => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
+    const areNodesWritten = () => wantedNodes === writtenNodes || !held.has(collection/* COLLECTION_LEASE */.eg);
     let isLent = false;
     let isReleased = false;
     let pendingCheck = null;
@@ -3449,7 +3477,7 @@ function hold(servers, holder, acquired, renewedAt, options) {
         const added = (0,known/* valueOr */.dd)(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
         const taken = (0,known/* valueOr */.dd)(leases, []).find((lease) => lease !== added && lease.holder !== holder);
         if (taken !== undefined) {
-            const cause = taken.holder === '' ? 'another client released it' : `${withoutUuid(taken.holder)} acquired it`;
+            const cause = taken.holder === '' ? 'another client released it' : `${nameHolder(taken.holder)} acquired it`;
             lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
             onLost?.(lostReason);
         }
@@ -3498,14 +3526,14 @@ function hold(servers, holder, acquired, renewedAt, options) {
             await pendingCheck;
             isLent = true;
             written = null;
-            const wasHeld = held.delete(COLLECTION_LEASE);
-            return wasHeld ? (0,api_outage/* despiteOutage */.E1)(options, () => release(servers, holder, COLLECTION_LEASE)) : step_result.OK;
+            const wasHeld = held.delete(collection/* COLLECTION_LEASE */.eg);
+            return wasHeld ? (0,api_outage/* despiteOutage */.E1)(options, () => release(servers, holder, collection/* COLLECTION_LEASE */.eg)) : step_result.OK;
         },
         async reclaim({ waits }) {
             const limits = waits
                 ? { outageSeconds: LOST_SECONDS }
                 : { outageSeconds: 0, lockTimeoutSeconds: 0, signal: new AbortController().signal };
-            const result = await take(servers, holder, { ...options, ...limits, only: COLLECTION_LEASE });
+            const result = await take(servers, holder, { ...options, ...limits, only: collection/* COLLECTION_LEASE */.eg });
             if (result.kind !== 'taken')
                 return result;
             await pendingCheck;
@@ -3531,23 +3559,25 @@ async function release(servers, holder, only) {
     const ours = leases.value.filter((lease) => lease.holder === holder);
     return ours.length === 0 ? step_result.OK : toStepResult(await writeLeases(servers, ours, { holderIdentity: null }));
 }
-async function readLockState(servers) {
+async function readLockState(servers, now) {
     const leases = await readLeases(servers, kubectl/* DEFAULT_TIMEOUT_SECONDS */.KU);
     if (leases.kind === 'unknown')
         return leases;
     const held = leases.value.filter(({ holder }) => holder !== '');
+    const last = held.at(-1);
     return (0,known/* known */.eO)({
         version: leases.value.map(({ version }) => version).join(),
-        holder: held[0] === undefined ? null : withoutUuid(held[0].holder),
-        seconds: Math.max(0, ...held.map(({ seconds }) => seconds)),
-        expiresAt: Math.max(0, ...held.map(({ renewTime, seconds }) => renewTime + seconds * 1000)),
+        holder: last === undefined ? null : nameHolder(last.holder),
+        isSwap: last?.holder === collection/* SWAP_HOLDER */.zX,
+        seconds: Math.max(0, ...held.map((lease) => secondsToWatch(lease, now))),
+        expiresAt: Math.max(0, ...held.map(expiryOf)),
     });
 }
 function toStepResult(result) {
     return result.kind === 'known' ? step_result.OK : (0,step_result/* failed */.g)(result.why);
 }
-function withoutUuid(holder) {
-    return holder.replace(/ [0-9a-f-]{36}$/, '');
+function nameHolder(holder) {
+    return holder === collection/* SWAP_HOLDER */.zX ? role_controller/* THE_ROLE_CONTROLLER */.ww : holder.replace(/ [0-9a-f-]{36}$/, '');
 }
 
 
@@ -4350,14 +4380,15 @@ const inactiveGuards = (facts) => {
 const pendingRollout = (facts) => {
     const fix = adviseRollout(facts);
     const findings = [];
-    const agents = facts.hosts.filter((host) => host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true);
+    const hosts = facts.hosts.filter((host) => !host.leavesRolloutToUpgrade);
+    const agents = hosts.filter((host) => host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true);
     if (agents.length > 0) {
         const cause = agents.length === 1
             ? `The agent on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(agents)} keeps its old join URL until it restarts with the new one.`
             : `The agents on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(agents)} keep their old join URL until they restart with the new one.`;
         findings.push({ cause, fix, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(agents) });
     }
-    const servers = facts.hosts.filter((host) => host.staleSettings.length > 0 && !host.needsManualRestart);
+    const servers = hosts.filter((host) => host.staleSettings.length > 0 && !host.needsManualRestart);
     if (servers.length > 0) {
         const containers = servers.length === 1 ? 'container' : 'containers';
         const variables = [...new Set(servers.flatMap((host) => host.staleSettings))].join(' and ');
@@ -4385,10 +4416,10 @@ function adviseRollout(facts) {
 /* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
 /* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53268);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2351);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38668);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2351);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38668);
 
 
 
@@ -4397,18 +4428,18 @@ function adviseRollout(facts) {
 
 
 function findOutdatedSettings(facts) {
-    const outdated = facts.hosts.filter(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOutdatedSettings */ .Cl);
+    const outdated = facts.hosts.filter(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .hasOutdatedSettings */ .Cl);
     if (outdated.length === 0)
         return [];
-    const causes = [...Map.groupBy(outdated, ({ desiredRole }) => desiredRole).values()].map((group) => `k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(group))} differs from the inventory in ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(group.flatMap(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listOutdatedFlags */ .iq))}.`);
+    const causes = [...Map.groupBy(outdated, ({ desiredRole }) => desiredRole).values()].map((group) => `k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(group))} differs from the inventory in ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(group.flatMap(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listOutdatedFlags */ .iq))}.`);
     const critical = outdated
         .filter(({ desiredRole }) => desiredRole === 'server')
-        .flatMap((host) => (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listCriticalChanges */ .vx)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listOutdatedFlags */ .iq)(host), (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listComparedFlags */ .jM)(host), host.node?.flags ?? []));
-    const unfinished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.mode;
+        .flatMap((host) => (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listCriticalChanges */ .vx)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listOutdatedFlags */ .iq)(host), (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listComparedFlags */ .jM)(host), host.node?.flags ?? []));
+    const unfinished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.mode;
     const fix = unfinished
         ? `First finish the ${unfinished}.`
         : (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnSettings */ .xk)(facts.state.desired.cluster, { isDetectable: true, critical });
-    return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(causes.join(' '), fix), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(outdated) }];
+    return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .finding */ .gk)(causes.join(' '), fix), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(outdated) }];
 }
 
 
@@ -4802,12 +4833,12 @@ function describeUnknownNodes(names) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74053);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38668);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38668);
 
 
 
@@ -4822,7 +4853,7 @@ function describeUnknownNodes(names) {
 
 
 function findVersionDifferences(facts, versions) {
-    if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.target)
+    if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.target)
         return [];
     const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeferred */ .uF)(facts, host) && !isAhead(facts, host));
     const differences = hosts.flatMap((host) => {
@@ -4834,10 +4865,10 @@ function findVersionDifferences(facts, versions) {
     });
     return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
         const group = entries.map(({ host }) => host);
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group) };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group) };
     });
 }
-const findOldestServerVersion = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values()));
+const findOldestServerVersion = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__/* .serverVersions */ .H)(facts).values()));
 function isAhead(facts, host) {
     const isAgent = host.isUp('agent') && !host.entry.leaving;
     return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
@@ -4852,20 +4883,20 @@ function findAgentsAhead(facts) {
         const isWithinReach = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(version) === ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(oldest) ?? 0) + 1;
         if (isWithinReach &&
             facts.hosts.some((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isNewerMinor */ .jO)(host.declaredVersion, host.nodeVersion)))
-            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
-        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(oldest));
+            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
+        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(oldest));
         const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}, and ` : '';
         const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
     });
 }
 function describeFix(facts, hosts) {
-    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeFaults */ .VH)(facts, host));
+    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .findUpgradeFaults */ .VH)(facts, host));
     const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
-    if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsHaltedRelease */ .CJ)(facts, hosts))
-        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+    if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsHaltedRelease */ .CJ)(facts, hosts))
+        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     if (isDowngrade)
-        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     const tooOld = hosts.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(host.nodeVersion, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
@@ -4873,18 +4904,18 @@ function describeFix(facts, hosts) {
         return faults[0].message;
     const issue = hosts
         .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeIssues */ ._L)(facts, host))
+        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .findUpgradeIssues */ ._L)(facts, host))
         .find(({ isInferred }) => !isInferred);
     if (issue !== undefined)
         return `${issue.cause} ${issue.fix}`;
-    const manual = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findManualUpgrade */ .AH)(facts);
+    const manual = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findManualUpgrade */ .AH)(facts);
     if (manual !== undefined)
         return `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .explainManualRestart */ .Hb)(manual)} ${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseManualRestart */ .Uo)('upgrade')}`;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
         const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
         return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
     }
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .upgradesOnApply */ .$c)(facts))
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .upgradesOnApply */ .$c)(facts))
         return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
     return `Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
@@ -8109,6 +8140,46 @@ function writeLatencyP90(text) {
 
 /***/ }),
 
+/***/ 46313:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   s: () => (/* binding */ parseSecondsSinceOutage),
+/* harmony export */   u: () => (/* binding */ parsePublishedFitness)
+/* harmony export */ });
+const MAX_AGE_MS = 600_000;
+function parseStatus(text, now) {
+    try {
+        const status = JSON.parse(text);
+        return now - Date.parse(String(status.last_run)) < MAX_AGE_MS ? status : null;
+    }
+    catch {
+        return null;
+    }
+}
+function parsePublishedFitness(text, now) {
+    const hosts = parseStatus(text, now)?.hosts;
+    return hosts ? new Map(Object.entries(hosts).map(([node, published]) => [node, toFitness(published)])) : null;
+}
+function parseSecondsSinceOutage(text, now) {
+    const nodes = Object.entries(parseStatus(text, now)?.vote_only ?? {});
+    return new Map(nodes.map(([node, { spells }]) => [node, now / 1000 - Number(Array.isArray(spells) ? spells.at(-1) : undefined)]));
+}
+function toFitness({ role, verdict, reasons, figures = {} }) {
+    const disk = figures.wal_fsync_p99_ms ?? figures.fdatasync_p99_ms;
+    const known = Object.entries(figures).filter(([, value]) => value !== null && value !== undefined);
+    return {
+        isServer: role === 'voter',
+        verdict: verdict === 'fit' || verdict === 'unfit' ? verdict : 'unknown',
+        reasons: Array.isArray(reasons) ? reasons.map(String) : [],
+        metrics: known.map(([name, value]) => `${name.replaceAll('_', ' ')} ${value}`),
+        disk: typeof disk === 'number' ? disk : null,
+    };
+}
+
+
+/***/ }),
+
 /***/ 2180:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -9195,12 +9266,14 @@ function lostHostsLocation({ hosts }) {
 /* harmony export */ });
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
 /* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
 /* harmony import */ var _tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37955);
 /* harmony import */ var _tools_collection_override_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85019);
 /* harmony import */ var _tools_tools_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(31891);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(71185);
+/* harmony import */ var _variable_reader_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22524);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(71185);
+
 
 
 
@@ -9237,8 +9310,8 @@ function listRecreations({ before, after, kept }) {
         ...rolloutWarning(reconfigured, 'because the TLS SANs or the join URL change', 'servers', canUseRestart),
     ];
     const [first] = rollouts;
-    if (first !== undefined && !after.hosts.some(({ sources }) => sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLLOUT */ .Of))) {
-        const offer = `To have every apply do that itself, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('init')} once, which sets ${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLLOUT */ .Of}.`;
+    if (first !== undefined && !after.hosts.some(({ sources }) => sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .ROLLOUT */ .Of))) {
+        const offer = `To have every apply do that itself, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('init')} once, which sets ${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .ROLLOUT */ .Of}.`;
         rollouts[0] = { ...first, message: `${first.message} ${offer}` };
     }
     const fix = canUseRestart
@@ -9256,7 +9329,7 @@ function recreationWarning(affected, cause, fix) {
     if (affected[0] === undefined)
         return [];
     const hosts = affected.map(({ host }) => host.name);
-    const message = `The next playbook run would recreate the k3s container on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listNames */ .Zv)(hosts)} without a drain, ${cause}. ${fix}`;
+    const message = `The next playbook run would recreate the k3s container on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listNames */ .Zv)(hosts)} without a drain, ${cause}. ${fix}`;
     return [{ code: 'playbook-recreates', message, ...affected[0].host.location, hosts }];
 }
 function rolloutWarning(affected, cause, rollout, canUseRestart) {
@@ -9290,9 +9363,17 @@ function arcVariablesOnFormerServers({ after, kept, removed, inventory, baseInve
         if (variables[0] === undefined)
             return [];
         const { file, line } = isDemoted ? variables[0] : { file: null, line: null };
-        const message = `${host.name} will no longer be a server, but it has ${variables.map(({ name }) => name).join(' and ')}. The playbook installs ARC from that host and needs a server's kubeconfig. Move its github_runner_arc_ variables to ${after.servers[0] ?? 'a server'} or another server.`;
+        const message = `${host.name} will no longer be a server, but it has ${variables.map(({ name }) => name).join(' and ')}. The playbook installs ARC from that host and needs a server's kubeconfig. Move its github_runner_arc_ variables to ${after.servers[0] ?? 'a server'} or another server.${adviseOnReconciler(baseInventory, host)}`;
         return [{ code: 'arc-host', message, file, line, hosts: [host.name] }];
     });
+}
+const RECONCILER_LIMIT = 'github_runner_arc_reconciler_limit';
+function adviseOnReconciler(baseInventory, { name, location }) {
+    const reader = new _variable_reader_js__WEBPACK_IMPORTED_MODULE_6__/* .VariableReader */ .Wd(baseInventory, name, location);
+    const runsAsHost = (reader.text(RECONCILER_LIMIT) ?? name) === name;
+    if (!reader.boolean('github_runner_arc_reconciler_enabled', false) || !runsAsHost)
+        return '';
+    return ` Then set ${RECONCILER_LIMIT} to that server, and run arc.yml by hand. Until that run, the reconciler deploys nothing and may report success.`;
 }
 function lateLanAddresses({ kept }) {
     return kept
@@ -9301,7 +9382,7 @@ function lateLanAddresses({ kept }) {
         host.etcdLan?.isDeclared &&
         (!old.etcdLan?.isDeclared || old.etcdLan.address !== host.etcdLan.address))
         .map(({ host: { name, location } }) => {
-        const message = `${name} needs its ${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PREFIX */ .H3}etcd_lan_address in .env before it is promoted. Merge the address first, as a separate commit that keeps ${name} an agent with ${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PREFIX */ .H3}voter_eligible: true. Then run the playbook for that host only.`;
+        const message = `${name} needs its ${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .PREFIX */ .H3}etcd_lan_address in .env before it is promoted. Merge the address first, as a separate commit that keeps ${name} an agent with ${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .PREFIX */ .H3}voter_eligible: true. Then run the playbook for that host only.`;
         return { code: 'etcd-lan-address', message, ...location, hosts: [name], isOfflineOnly: true };
     });
 }
@@ -9452,12 +9533,14 @@ function listSourceNames(short, before, after) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35498);
 /* harmony import */ var _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99432);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(3126);
 /* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67322);
 /* harmony import */ var _tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37955);
 /* harmony import */ var _upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32729);
 /* harmony import */ var _upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97711);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(71185);
+/* harmony import */ var _variable_reader_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22524);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(71185);
+
 
 
 
@@ -9481,7 +9564,7 @@ function versionEdits(edit) {
         changes.push(change);
         const faults = upgradePathWarnings(edit, pairs, change);
         const advice = adviseOnVersion(edit, pairs, to ?? '', faults.length > 0);
-        warnings.push(...faults, versionChangeWarning(pairs, change, advice));
+        warnings.push(...faults, versionChangeWarning(pairs, change, advice), ...hostAgentWarnings(edit, pairs, to));
     }
     return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
@@ -9512,8 +9595,23 @@ function versionChangeWarning(pairs, { from, to, hosts }, advice) {
     const { file, line } = declared ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
     return { code: 'version-change', message, file, line, hosts };
 }
+const HOST_AGENT_RESTART = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent_restart`;
+const HOST_AGENT_SWITCHES = [`${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent`, `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent_apply`, HOST_AGENT_RESTART];
+function hostAgentWarnings({ inventory }, pairs, version) {
+    const readers = pairs
+        .filter(({ host }) => host.runtime === 'native' && host.role === 'agent')
+        .map(({ host }) => new _variable_reader_js__WEBPACK_IMPORTED_MODULE_7__/* .VariableReader */ .Wd(inventory, host.name, host.location))
+        .filter((reader) => HOST_AGENT_SWITCHES.every((name) => reader.boolean(name, false)));
+    if (readers[0] === undefined)
+        return [];
+    const hosts = readers.map(({ host }) => host);
+    const message = `The host agent of exadev.github_runner can install ${version ?? 'another k3s release'} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .listNames */ .Zv)(hosts)} by itself after the merge. It does not wait for the servers, and does not stop if that release fails on another node. To prevent that, set ${HOST_AGENT_RESTART}: false in this edit.`;
+    return [
+        { code: 'host-agent-upgrades', message, ...readers[0].location(HOST_AGENT_RESTART), hosts, isOfflineOnly: true },
+    ];
+}
 function adviseOnVersion({ after }, pairs, version, hasFault) {
-    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(version) === null)
+    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(version) === null)
         return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
     const tooOld = pairs.find(({ old }) => declaresOldVersion(old));
     if (tooOld !== undefined)
@@ -9543,33 +9641,33 @@ function newSettingWarnings({ before, after }) {
     const [first] = after.hosts;
     if (first === undefined || isUpgradeSettingInEffect(before) || !isUpgradeSettingInEffect(after))
         return [];
-    const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
-    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
+    const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
+    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
     if (unpinned !== undefined) {
-        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
+        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
         return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
     }
-    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU} now takes effect, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
+    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU} now takes effect, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
     return [{ code: 'version-change', message, file, line, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
 }
 function describeOutage({ servers }) {
     return servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
 }
 function isChanged(from, to) {
-    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
+    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
 }
 function oldVersionWarnings(hosts) {
     const host = hosts.find(declaresOldVersion);
     if (!host?.k3sVersion)
         return [];
     const { text, variable, file, line } = host.k3sVersion;
-    const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
+    const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
 }
 function declaresOldVersion({ k3sVersion }) {
     const text = k3sVersion?.text ?? '';
-    const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
-    return isOldMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq);
+    const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
+    return isOldMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq);
 }
 function movesOnOldVersion({ kept }) {
     const moved = kept.filter(({ old, host }) => old.role !== host.role);
@@ -9579,7 +9677,7 @@ function movesOnOldVersion({ kept }) {
         return declared;
     const { old, host } = late;
     const { file, line } = host.k3sVersion ?? host.location;
-    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
+    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name], isOfflineOnly: true }];
 }
 
@@ -11889,6 +11987,43 @@ function mayBeK3sSetting(variable, { role, runtime }) {
 
 /***/ }),
 
+/***/ 23658:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A8: () => (/* binding */ DESIRED_ROLE),
+/* harmony export */   A_: () => (/* binding */ ROLE_CONTROLLER),
+/* harmony export */   Gf: () => (/* binding */ PLATFORM_NAMESPACE),
+/* harmony export */   J_: () => (/* binding */ RESTARTED),
+/* harmony export */   WW: () => (/* binding */ SWAP_NODES),
+/* harmony export */   ce: () => (/* binding */ SWAP_ID),
+/* harmony export */   eg: () => (/* binding */ COLLECTION_LEASE),
+/* harmony export */   ge: () => (/* binding */ VOTE_ONLY_SECONDS),
+/* harmony export */   mQ: () => (/* binding */ VOTE_ONLY),
+/* harmony export */   np: () => (/* binding */ COLLECTION_VOLUMES),
+/* harmony export */   zX: () => (/* binding */ SWAP_HOLDER)
+/* harmony export */ });
+const DOMAIN = 'github-runner.exadev.com/';
+const PLATFORM_NAMESPACE = 'github-runner-platform';
+const COLLECTION_LEASE = 'fleet-regrade';
+const SWAP_HOLDER = 'fleet-role';
+const SWAP_ID = `${DOMAIN}swap-id`;
+const SWAP_NODES = `${DOMAIN}swap-nodes`;
+const ROLE_CONTROLLER = {
+    name: 'fleet-role',
+    status: 'fleet-role-status',
+    program: '/app/scripts/fleet-role.sh',
+    voteOnlyVariable: 'FLEET_ROLE_VOTE_ONLY',
+};
+const DESIRED_ROLE = `${DOMAIN}desired-role`;
+const RESTARTED = `${DOMAIN}host-agent-restarted`;
+const VOTE_ONLY = `${DOMAIN}vote-only=fleet-role:NoSchedule`;
+const VOTE_ONLY_SECONDS = 6 * 3600;
+const COLLECTION_VOLUMES = { roles: 'fleet-role', entrypoint: 'node-files' };
+
+
+/***/ }),
+
 /***/ 97237:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -13275,7 +13410,7 @@ function checkRoleController(hosts, settings) {
         warnings.push((0,rejection/* rejection */.cz)(locate(MAX_SERVERS), [], reason, set(MAX_SERVERS, target + 1)));
     }
     const eligibleCount = hosts.filter(({ eligible }) => eligible === true).length;
-    if (eligibleCount === 0 || eligibleCount >= target)
+    if (!hosts.some(isCountedAsEligible) || eligibleCount >= target)
         return warnings;
     const candidates = [...servers, ...hosts.filter(({ role }) => role === 'agent')].filter(({ eligible }) => !eligible);
     return [
@@ -13286,6 +13421,10 @@ function checkRoleController(hosts, settings) {
             value: true,
         }),
     ];
+}
+function isCountedAsEligible({ reader }) {
+    const value = reader.value(`${variables/* PREFIX */.H3}voter_eligible`);
+    return value === true || value === 1;
 }
 function isVoterCount(count) {
     return count >= MIN_VOTERS && count % 2 === 1;
@@ -16351,6 +16490,7 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'maintenance-pending',
     'taken-out',
     'workloads-not-ready',
+    'node-tainted',
     'pods-stranded',
     'pods-deleted',
     'pods-stayed',
@@ -17341,9 +17481,15 @@ function isDataSafeElsewhere({ members, hosts }) {
 var flags = __webpack_require__(47208);
 // EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
 var node_flags = __webpack_require__(53268);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection.js
+var collection = __webpack_require__(23658);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
+var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/plan/role-change/taints.js
 var role_change_taints = __webpack_require__(24994);
 ;// CONCATENATED MODULE: ./lib/core/plan/role-change/node-metadata.js
+
+
 
 
 
@@ -17351,6 +17497,8 @@ function metadataBeforeStart(facts, host, role) {
     if (host.node === null)
         return [];
     const actions = [...labelActions(facts, host, role)];
+    if ((0,collection_override/* takesPartInController */.hU)(host.host))
+        actions.push({ action: 'sync-labels', add: [], remove: [collection/* DESIRED_ROLE */.A8] });
     const taints = (0,node_flags/* changedValues */.Ji)((0,flags/* roleFlags */.m)(facts.state.desired, host.name, role), 'node-taint');
     const staysUntainted = role === 'server' && (0,role_change_taints/* isMovedByEdit */.PB)(host) && (0,role_change_taints/* awaitsDemotion */.n4)(facts, host);
     const add = staysUntainted ? [] : taints.add;
@@ -18907,7 +19055,7 @@ function assumeApplyRecord(hosts, isEtcd, recorded) {
 function assumeNode(role, ready, { release, tried, marks }) {
     const [isCordoned, isTakenOut] = [marks.includes('cordoned'), marks.includes('taken-out')];
     const node = {
-        ...cluster/* PLAIN_NODE */.O,
+        ...cluster/* PLAIN_NODE */.O2,
         ready,
         version: release ?? null,
         unschedulable: isCordoned || isTakenOut,
@@ -20034,11 +20182,13 @@ function findChangeSituation(input, scope, isLocked) {
 /* harmony export */ });
 /* harmony import */ var _core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13950);
 /* harmony import */ var _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82032);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _outline_impact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86158);
-/* harmony import */ var _simulate_run_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33185);
-/* harmony import */ var _plan_next_apply_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92278);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
+/* harmony import */ var _outline_impact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(86158);
+/* harmony import */ var _simulate_run_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(33185);
+/* harmony import */ var _plan_next_apply_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92278);
+
 
 
 
@@ -20050,28 +20200,28 @@ function listPossibleRestarts(current, simulated) {
     const { cluster } = current.desired;
     if (!cluster.valid || cluster.isEnabled !== true)
         return [];
-    const facts = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A((0,_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_5__/* .asPlainApply */ .nH)(current));
-    const { steps, end } = simulated ?? (0,_simulate_run_js__WEBPACK_IMPORTED_MODULE_4__/* .planSteps */ .Dv)(facts.state);
+    const facts = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A((0,_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_6__/* .asPlainApply */ .nH)(current));
+    const { steps, end } = simulated ?? (0,_simulate_run_js__WEBPACK_IMPORTED_MODULE_5__/* .planSteps */ .Dv)(facts.state);
     if (!facts.members.isApiUp)
-        return steps.length > 0 ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(cluster.hosts) : [];
+        return steps.length > 0 ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(cluster.hosts) : [];
     const atEnd = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ ...end, intent: { ...end.intent, skipsRollout: current.intent.skipsRollout === true } });
     const outdated = atEnd.hosts.filter(({ pendingActivation }) => pendingActivation !== null);
-    const impact = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_3__/* .computeImpact */ .cT)(facts, steps);
-    const restarted = new Set([...impact.restarted, ...(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(outdated)]);
+    const impact = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_4__/* .computeImpact */ .cT)(facts, steps);
+    const restarted = new Set([...impact.restarted, ...(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(outdated)]);
     const mayRestart = (host) => {
         const runsOtherRole = host.isUp(host.desiredRole === 'server' ? 'agent' : 'server');
         if (runsOtherRole || restarted.has(host.name) || impact.stopped.includes(host.name))
             return true;
         return (0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(cluster) && mayBeUpgraded(facts, host, restarted.size + impact.started.length > 0);
     };
-    return (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
+    return (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(facts.hosts.filter((host) => !host.entry.leaving && mayRestart(host)));
 }
 function mayBeUpgraded(facts, host, mayRepair) {
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade))
+    if ((0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade))
         return false;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, host.declaredVersion) && !mayRepair && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .continuesOnApply */ .mq)(facts))
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, host.declaredVersion) && !mayRepair && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .continuesOnApply */ .mq)(facts))
         return false;
-    return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) || host === (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts) || (host.node === null && host.isProvisioned);
+    return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsOlderVersion */ .BE)(host) || host === (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) || (host.node === null && host.isProvisioned);
 }
 
 
@@ -20906,6 +21056,59 @@ function copiedSettings(host, role) {
         .map(({ flag, value }) => `${flag}=${flag === 'advertise-address' ? '' : value}`)
         .sort()
         .join();
+}
+
+
+/***/ }),
+
+/***/ 38040:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $P: () => (/* binding */ isStoppedByTaint),
+/* harmony export */   fu: () => (/* binding */ hasGainedTaint),
+/* harmony export */   kG: () => (/* binding */ gainedTaintNotes)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58581);
+/* harmony import */ var _core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97133);
+/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56120);
+/* harmony import */ var _core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3086);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19692);
+
+
+
+
+
+
+
+
+function gainedTaintNotes(workloads, expected) {
+    const taintsOf = new Map((0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(workloads.nodes, []).map(({ name, taints }) => [name, taints.map(_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTaint */ .eh)]));
+    const gained = [...expected].flatMap(([{ name, host }, before]) => {
+        const node = host.nodeName ?? name;
+        return (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listGainedTaints */ .w)(before, taintsOf.get(node) ?? []).map((taint) => ({ name, node, taint }));
+    });
+    return [...Map.groupBy(gained, ({ taint }) => taint)].map(([taint, group]) => {
+        const hosts = group.map(({ name }) => name);
+        const effect = `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(hosts)} ${hosts.length === 1 ? 'takes' : 'take'} no new pods, because`;
+        if (taint === _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .VOTE_ONLY */ .mQ) {
+            const message = `${effect} ${_core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_4__/* .THE_ROLE_CONTROLLER */ .ww} has set the taint ${taint}. It lifts that from a healthy server after 25 minutes to six hours. To end it now, ${_core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_4__/* .END_VOTE_ONLY */ .SB}.`;
+            return { code: 'node-tainted', message, hosts, strandsPods: (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__/* .listKeptOutByVoteOnly */ .E$)(workloads).length > 0 };
+        }
+        const owner = /^node\.kubernetes\.io\/\w+-pressure:/.test(taint) ? 'Kubernetes' : 'another client';
+        const message = `${effect} ${owner} has set the taint ${taint} since the drain. To see the Node's events, run ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWords */ .AD)('kubectl', 'describe', 'node', group[0]?.node ?? '')}.`;
+        return { code: 'node-tainted', message, hosts };
+    });
+}
+function hasGainedTaint({ notes }, host) {
+    return notes.some(({ code, hosts }) => code === 'node-tainted' && hosts.includes(host));
+}
+function isStoppedByTaint({ steps, notes }) {
+    const hasWaitFailed = steps.some(({ action, state }) => action === 'await-workloads' && state === 'failed');
+    return hasWaitFailed && notes.some(({ strandsPods }) => strandsPods);
 }
 
 
@@ -21799,7 +22002,7 @@ function changeNode(facts, host, change) {
     return changeApiResponses(facts, { nodes: nodesWith(facts, host, change) });
 }
 function nodesWith(facts, host, change) {
-    const node = { ...(host.node ?? _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAIN_NODE */ .O), ...change };
+    const node = { ...(host.node ?? _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAIN_NODE */ .O2), ...change };
     return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(new Map(facts.members.nodes).set((0,_core_state_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__/* .assumedNodeName */ .kk)(host.host), node));
 }
 function nodesWithout(facts, host) {
@@ -21832,7 +22035,7 @@ function responseAfterReset({ hosts, members }, survivor) {
         identity: (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(members.recoveries.lastReset?.identity ?? ''),
         members: (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)([newMember(survivor, 'voter')]),
         ready: (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(true),
-        nodes: (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(new Map(hosts.map((host) => [(0,_core_state_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__/* .assumedNodeName */ .kk)(host.host), _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAIN_NODE */ .O]))),
+        nodes: (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(new Map(hosts.map((host) => [(0,_core_state_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__/* .assumedNodeName */ .kk)(host.host), _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAIN_NODE */ .O2]))),
         record: (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(null),
     };
 }
@@ -21858,6 +22061,8 @@ __webpack_require__.d(__webpack_exports__, {
 var errors = __webpack_require__(32789);
 // EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
 var state_facts = __webpack_require__(82032);
+// EXTERNAL MODULE: ./lib/core/state/observed/cluster.js
+var cluster = __webpack_require__(55532);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
 var known = __webpack_require__(19209);
 // EXTERNAL MODULE: ./lib/core/state/role-change/taints.js
@@ -22024,6 +22229,7 @@ function newContainerSettings({ host, current }, role, joinUrl = current?.joinUr
 
 
 
+
 function predict(step, state) {
     return predictTogether([step], state);
 }
@@ -22106,7 +22312,7 @@ function predictEffect(facts, host, step) {
                 return {};
             return onNode({ hasBaseline: false, beforeRestart: undefined });
         case 'sync-taints': {
-            const current = [...(host.node?.taints ?? []), ...(host.node?.otherTaints ?? [])];
+            const current = (0,cluster/* listTaints */.eI)(host.node);
             const untouched = current.filter((taint) => !(0,taints/* includesTaint */.yU)([...step.add, ...step.remove], taint));
             return onNode((0,taints/* splitTaints */.qz)([...untouched, ...step.add]));
         }
@@ -23801,13 +24007,15 @@ function describeSuperseded({ members }, names) {
 /* harmony export */ });
 /* harmony import */ var _core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13950);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38110);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(17146);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42145);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63518);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35498);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38110);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17146);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42145);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(63518);
+
 
 
 
@@ -23821,11 +24029,11 @@ const UPGRADE = { kind: 'maintenance', mode: 'upgrade' };
 function isUpgradeDue(facts) {
     if (!(0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(facts.state.desired.cluster))
         return false;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUnfinishedUpgrade */ .k2)(facts))
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedUpgrade */ .k2)(facts))
         return true;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findManualUpgrade */ .AH)(facts) !== undefined)
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findManualUpgrade */ .AH)(facts) !== undefined)
         return false;
-    return facts.hosts.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .isLeftForLater */ .z4)(facts, host));
+    return facts.hosts.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .isLeftForLater */ .z4)(facts, host));
 }
 function asUpgradeAfterApply(intent, clusters) {
     const maintenance = {
@@ -23842,23 +24050,23 @@ function asUpgradeAfterApply(intent, clusters) {
     return { ...intent, mode: 'upgrade', maintenance, skipsRollout: true, forceUnreachable: false };
 }
 function checkUnattended(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
-    const slow = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findNodeAwaitingWorkloads */ .SL)(facts);
-    const halted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listHaltedHosts */ .UU)(facts).filter((host) => slow === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade));
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
+    const slow = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findNodeAwaitingWorkloads */ .SL)(facts);
+    const halted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listHaltedHosts */ .UU)(facts).filter((host) => slow === undefined || (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade));
     if (record !== null) {
-        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
-        const isStillFailed = failed !== slow && failed !== undefined && (!failed.isInService || !(0,_match_record_js__WEBPACK_IMPORTED_MODULE_4__/* .retargetsRecord */ .X4)(facts, record, record));
-        const unfinished = [...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnfinishedHosts */ .zK)(facts, record), ...(failed ? [failed] : [])];
-        const needsDowngrade = unfinished.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsNewerVersion */ .iM) || (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .findServerNeedingRestore */ .Rb)(facts) !== undefined;
+        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts);
+        const isStillFailed = failed !== slow && failed !== undefined && (!failed.isInService || !(0,_match_record_js__WEBPACK_IMPORTED_MODULE_6__/* .retargetsRecord */ .X4)(facts, record, record));
+        const unfinished = [...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .listUnfinishedHosts */ .zK)(facts, record), ...(failed ? [failed] : [])];
+        const needsDowngrade = unfinished.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM) || (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .findServerNeedingRestore */ .Rb)(facts) !== undefined;
         const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
-        return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinished */ .ds)(facts, record)] : [];
+        return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_8__/* .describeUnfinished */ .ds)(facts, record)] : [];
     }
     const [first, ...others] = halted;
     if (first === undefined)
         return [];
-    const cause = `The upgrade to ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
-    const message = `${cause} ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(UPGRADE)}.`;
-    return [{ code: 'maintenance-pending', message, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(halted), remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(UPGRADE) }];
+    const cause = `The upgrade to ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
+    const message = `${cause} ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(UPGRADE)}.`;
+    return [{ code: 'maintenance-pending', message, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(halted), remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(UPGRADE) }];
 }
 
 
@@ -23875,10 +24083,10 @@ function checkUnattended(facts) {
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
 /* harmony import */ var _core_state_pods_finished_nodes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44134);
 /* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38110);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38110);
 
 
 
@@ -23888,7 +24096,7 @@ function checkUnattended(facts) {
 
 
 function listSuspectHosts(facts) {
-    return facts.hosts.filter((host) => host.isInService && !host.isCordonedByUs && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, host.nodeVersion));
+    return facts.hosts.filter((host) => host.isInService && !host.isCordonedByUs && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, host.nodeVersion));
 }
 function badReleaseNotes(facts, workloads) {
     const groups = Map.groupBy(listSuspectHosts(facts), (host) => `${host.nodeVersion} ${host.hasServer}`);
@@ -23896,11 +24104,11 @@ function badReleaseNotes(facts, workloads) {
         const [host, broken] = [hosts[0], workloads === null ? [] : listBrokenDaemonSets(hosts, workloads)];
         if (host === undefined || broken.length === 0)
             continue;
-        const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
+        const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
         const upgrade = { kind: 'maintenance', mode: 'upgrade', ...(record?.host && { host: record.host }) };
-        const wayBack = hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)
-            ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO, '').text
-            : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .describeWayBack */ .In)(facts, record, upgrade, host);
+        const wayBack = hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM)
+            ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO, '').text
+            : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .describeWayBack */ .In)(facts, record, upgrade, host);
         const cause = `k3s ${host.nodeVersion} has probably broken ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)(broken)}, which has no ready pod on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(hosts)}.`;
         return [
             {
@@ -23940,17 +24148,17 @@ function listBrokenDaemonSets(hosts, { pods, nodes }) {
 /* harmony export */   yT: () => (/* binding */ planRenewal)
 /* harmony export */ });
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35461);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35461);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(72625);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15977);
-/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(46105);
-/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19538);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33035);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17146);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(42145);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(72625);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(15977);
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(46105);
+/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19538);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(33035);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(17146);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(42145);
 
 
 
@@ -23969,33 +24177,33 @@ function anyServerName({ members }) {
 function planBeginning(facts, contacted, request, failed) {
     const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
     const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
-    const unconverged = (0,_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkConverged */ .Mo)(facts, otherHosts);
+    const unconverged = (0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkConverged */ .Mo)(facts, otherHosts);
     if (unconverged.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(unconverged);
-    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .selectHosts */ .sd)(facts, request);
-    const available = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, host));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(unconverged);
+    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .selectHosts */ .sd)(facts, request);
+    const available = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .isLeftForLater */ .z4)(facts, host));
     const [first] = available;
     if (first === undefined) {
-        const required = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .catchesUpLater */ .Zu)(facts, request, host));
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)((0,_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkQueue */ .ky)(facts, request, required));
+        const required = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .catchesUpLater */ .Zu)(facts, request, host));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkQueue */ .ky)(facts, request, required));
     }
-    const refused = (0,_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkQueue */ .ky)(facts, request, available);
+    const refused = (0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkQueue */ .ky)(facts, request, available);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused);
-    const uncordon = cordoned ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .step */ .PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused);
+    const uncordon = cordoned ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .step */ .PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
 }
 function writeRecord(facts, request, first, record) {
-    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record);
-    const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .planSnapshot */ ._b)(facts, request, queue);
+    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .planSnapshot */ ._b)(facts, request, queue);
     const host = snapshot[0]?.host ?? first.name;
-    const keepsServers = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .hasUnfinishedUpgrade */ .k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
-    const wayBack = keepsServers ? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_2__/* .recordedWayBack */ .N9)(facts) : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_2__/* .nextWayBack */ .K6)(facts);
-    const earlier = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts)?.target;
-    const halts = earlier !== record.target && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .hasUpgradeFailed */ .au)(facts) ? earlier : null;
+    const keepsServers = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUnfinishedUpgrade */ .k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
+    const wayBack = keepsServers ? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .recordedWayBack */ .N9)(facts) : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .nextWayBack */ .K6)(facts);
+    const earlier = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts)?.target;
+    const halts = earlier !== record.target && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUpgradeFailed */ .au)(facts) ? earlier : null;
     return [
         ...snapshot,
-        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .describeReason */ .Gk)(first, request) },
+        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .describeReason */ .Gk)(first, request) },
     ];
 }
 function buildRecord(facts, request, queue) {
@@ -24004,7 +24212,7 @@ function buildRecord(facts, request, queue) {
         mode,
         host,
         usesCommand,
-        target: (0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .findTarget */ .FB)(facts, request),
+        target: (0,_match_record_js__WEBPACK_IMPORTED_MODULE_9__/* .findTarget */ .FB)(facts, request),
         ...(request.allowsUnchanged && { allowsUnchanged: true }),
         ...(request.onlyOutdated && { onlyOutdated: true }),
         ...(usesCommand && !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && { commit: facts.state.intent.head }),
@@ -24019,49 +24227,49 @@ function planNewTarget(facts, contacted, request, earlier) {
     const waiting = awaitDeadline(facts, earlier);
     if (waiting !== null)
         return waiting;
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findFailedNode */ .zu)(facts);
-    const outdated = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .selectHosts */ .sd)(facts, request);
-    if (failed === undefined || failed.desiredRole === 'nobody' || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, failed)) {
-        if (outdated.some((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, host)))
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
+    const outdated = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .selectHosts */ .sd)(facts, request);
+    if (failed === undefined || failed.desiredRole === 'nobody' || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .isLeftForLater */ .z4)(facts, failed)) {
+        if (outdated.some((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .isLeftForLater */ .z4)(facts, host)))
             return planBeginning(facts, contacted, request);
         const record = buildRecord(facts, request, outdated);
         const why = 'The declared k3s version has changed.';
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
     }
-    const unseen = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_4__/* .accessBlocker */ .fo)(facts, failed);
+    const unseen = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .accessBlocker */ .fo)(facts, failed);
     if (unseen !== null)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)([unseen]);
-    if (failed.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(failed))
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)([unseen]);
+    if (failed.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(failed))
         return planBeginning(facts, contacted, request, failed);
     const queue = [failed, ...outdated.filter((host) => host !== failed)];
-    const refused = (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_7__/* .checkPathOfFailedNode */ .M)(facts, failed);
+    const refused = (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_8__/* .checkPathOfFailedNode */ .M)(facts, failed);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stop */ .ds)(refused);
-    const needsRestart = !failed.isInService || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .needsUpgrade */ .CN)(failed, request);
-    const active = { ...(earlier.active ?? (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .stateBeforeRestart */ .OG)(facts, failed)), failed: needsRestart, isLate: false };
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused);
+    const needsRestart = !failed.isInService || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .needsUpgrade */ .CN)(failed, request);
+    const active = { ...(earlier.active ?? (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .stateBeforeRestart */ .OG)(facts, failed)), failed: needsRestart, isLate: false };
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
 }
 function planRenewal(facts, request, earlier) {
     const { finished, unchanged = [] } = earlier;
     const isOtherCommit = request.usesCommand && earlier.commit !== facts.state.intent.head;
     const hasBegun = ({ name, isCordonedByUs }) => isCordonedByUs || name === earlier.active?.host || finished.includes(name);
-    const selected = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .selectHosts */ .sd)(facts, request);
-    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, earlier).filter((host) => !request.onlyOutdated || hasBegun(host));
+    const selected = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .selectHosts */ .sd)(facts, request);
+    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, earlier).filter((host) => !request.onlyOutdated || hasBegun(host));
     const repeated = isOtherCommit ? facts.hosts.filter(({ name }) => finished.includes(name)) : [];
     const queue = [...new Set([...selected, ...unfinished, ...repeated])];
     const needsRepeat = isOtherCommit || selected.some(({ name }) => name === earlier.active?.host);
     const active = earlier.active && { ...earlier.active, failed: earlier.active.failed || needsRepeat };
     const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, finished, unchanged, active };
-    const snapshot = earlier.snapshot === null ? (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .planSnapshot */ ._b)(facts, request, queue) : [];
+    const snapshot = earlier.snapshot === null ? (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .planSnapshot */ ._b)(facts, request, queue) : [];
     const why = 'The nodes may need other settings than when the restart began.';
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .runSteps */ .rl)([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);
 }
 function awaitDeadline(facts, { active }) {
-    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .openDeadline */ .LH)(facts);
+    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .openDeadline */ .LH)(facts);
     if (deadline === null)
         return null;
     const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .batch */ .vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
 }
 
 
@@ -24137,17 +24345,17 @@ function planSnapshot(facts, request, queue) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79785);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
-/* harmony import */ var _apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56279);
-/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80596);
-/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11009);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35411);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(33035);
-/* harmony import */ var _only_outdated_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(79158);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(42145);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(63518);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
+/* harmony import */ var _apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56279);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80596);
+/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(11009);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35411);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(33035);
+/* harmony import */ var _only_outdated_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(79158);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(42145);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(63518);
 
 
 
@@ -24167,9 +24375,9 @@ function planSnapshot(facts, request, queue) {
 
 
 function nodeOperationBlockers(facts) {
-    let blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .clusterBlockers */ .Sd)(facts);
+    let blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .clusterBlockers */ .Sd)(facts);
     if (blockers.length === 0)
-        blockers = facts.members.isApiUp ? checkAdopted(facts) : (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .checkClusterExists */ .xf)(facts);
+        blockers = facts.members.isApiUp ? checkAdopted(facts) : (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .checkClusterExists */ .xf)(facts);
     const hasBegun = facts.state.observed.done.length > 0;
     return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
 }
@@ -24182,52 +24390,52 @@ function checkAdopted({ isAdopted, hosts, state }) {
     return [(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .findingToNotice */ .jO)('adoption', { ...(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, 'To adopt it first, run:', adopt), hosts: [] })];
 }
 function checkConverged(facts, contacted) {
-    const { steps, refused } = (0,_apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_8__/* .planApply */ ._$)(facts, contacted);
+    const { steps, refused } = (0,_apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_9__/* .planApply */ ._$)(facts, contacted);
     const changed = steps.filter(({ action }) => action !== 'await-workloads').map(({ host }) => host);
-    return changed.length === 0 ? refused : [(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseUntilApplied */ .An)([...new Set(changed)])];
+    return changed.length === 0 ? refused : [(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseUntilApplied */ .An)([...new Set(changed)])];
 }
 function checkQueue(facts, request, queue) {
-    const checkQueuedHost = (host) => (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .requireNotTakenOut */ .a)(facts, host) ??
-        (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .checkRestartable */ .Cx)(facts, host)[0] ??
+    const checkQueuedHost = (host) => (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .requireNotTakenOut */ .a)(facts, host) ??
+        (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .checkRestartable */ .Cx)(facts, host)[0] ??
         checkOwnMachine(request, host)[0] ??
         checkUpgrade(facts, request, host, queue)[0] ??
-        (request.onlyOutdated && !request.usesCommand ? (0,_only_outdated_js__WEBPACK_IMPORTED_MODULE_13__/* .checkSettingsWritten */ .Nc)(facts, host)[0] : undefined);
-    return queue.filter((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .needsMaintenance */ .Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
+        (request.onlyOutdated && !request.usesCommand ? (0,_only_outdated_js__WEBPACK_IMPORTED_MODULE_14__/* .checkSettingsWritten */ .Nc)(facts, host)[0] : undefined);
+    return queue.filter((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .needsMaintenance */ .Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
 }
 function checkOwnMachine({ usesCommand, host: named }, host) {
     const isOwn = usesCommand ? host.current?.isOwnMachine : undefined;
     if (isOwn?.kind === 'unknown') {
         const message = `It is unknown whether fleet-role itself runs on ${host.name} (${isOwn.why}). Correct that, then run this again.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('unknown-state', host, message);
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('unknown-state', host, message);
     }
     if (!isOwn?.value)
         return [];
     const fix = named === null ? 'Run this from a machine that is not a node of this cluster.' : 'Run this from another machine.';
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('runs-on-node', host, `fleet-role itself runs on ${host.name}, so a command that reboots it would end this run. ${fix}`);
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('runs-on-node', host, `fleet-role itself runs on ${host.name}, so a command that reboots it would end this run. ${fix}`);
 }
 function checkUpgrade(facts, { mode }, host, queue) {
     if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[mode].upgrades)
         return [];
     const { name, role, k3sVersion: declared } = host.host;
-    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .targetVersionOf */ .FO)(host);
+    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host);
     if (target === '') {
         const example = host.node?.version ?? 'v1.34.1+k3s1';
         const fix = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .declareVersion */ .pb)(host.host, example);
         const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('no-target-version', host, message);
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('no-target-version', host, message);
     }
-    if (role === 'server' || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(host) || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsNewerVersion */ .iM)(host))
+    if (role === 'server' || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host) || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsNewerVersion */ .iM)(host))
         return [];
-    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
+    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
     if (isRepair && queue[0] === host)
-        return (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_12__/* .checkAgentAheadOfServers */ .a)(facts, host);
-    for (const [server, running] of (0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts)) {
+        return (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_13__/* .checkAgentAheadOfServers */ .a)(facts, host);
+    for (const [server, running] of (0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__/* .serverVersions */ .H)(facts)) {
         const queued = queue.find((each) => each.name === server);
-        const version = (queued && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .targetVersionOf */ .FO)(queued)) || running;
+        const version = (queued && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(queued)) || running;
         if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, target))
             continue;
         const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('servers-first', host, message);
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('servers-first', host, message);
     }
     return [];
 }
@@ -24238,29 +24446,29 @@ function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
     if (allowsUnchanged) {
         if (host.isInService)
             return [];
-        const commands = [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .abandon */ .e9)(record), { kind: 'maintenance', mode, host: host.name }];
+        const commands = [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_16__/* .abandon */ .e9)(record), { kind: 'maintenance', mode, host: host.name }];
         const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands));
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands));
     }
     const offer = usesCommand && !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[mode].upgrades
         ? ` If your command restarts k3s only where something has changed, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionValue */ .TN)('allow-unchanged', true)} instead.`
         : '';
     const message = `k3s did not restart on ${host.name}. Your command must restart k3s before it exits. Correct the command, then run this again.${offer}`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message);
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message);
 }
 function checkPreserved(facts, host, record) {
     const { name } = host;
     const member = facts.members.memberOf(host.host)?.name ?? null;
     const keepsRole = (member === null) === (record.active.member === null);
     if (keepsRole && member !== record.active.member) {
-        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .abandon */ .e9)(record))} and begin again.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .abandon */ .e9)(record)));
+        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_16__/* .abandon */ .e9)(record))} and begin again.`;
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_16__/* .abandon */ .e9)(record)));
     }
-    if (!record.active.guarded || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .hasActiveGuards */ .xH)(host))
+    if (!record.active.guarded || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasActiveGuards */ .xH)(host))
         return [];
     const rollout = (0,_core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__/* .buildRolloutCommand */ .Ri)(facts.state, [host]);
     const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(rollout)}, then run this again.`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_11__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(rollout));
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(rollout));
 }
 
 
@@ -24273,15 +24481,15 @@ function checkPreserved(facts, host, record) {
 /* harmony export */   M: () => (/* binding */ checkPathOfFailedNode),
 /* harmony export */   a: () => (/* binding */ checkAgentAheadOfServers)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3126);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53412);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74053);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35411);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38110);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35411);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38110);
 
 
 
@@ -24292,26 +24500,26 @@ function checkPreserved(facts, host, record) {
 
 
 function checkAgentAheadOfServers(facts, host) {
-    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values());
-    if (host.hasServer || ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
+    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host);
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values());
+    if (host.hasServer || ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
         return [];
-    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
+    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
     const upgrade = host.entry.isOutOfTurn ? (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade', host.name) : (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade');
-    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .declareAgainFor */ .eh)([host], previous)}, and run ${upgrade}.`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('servers-first', host, message);
+    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgainFor */ .eh)([host], previous)}, and run ${upgrade}.`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('servers-first', host, message);
 }
 function checkPathOfFailedNode(facts, host) {
-    const ahead = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsOlderVersion */ .BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
+    const ahead = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
     if (ahead.length > 0)
         return ahead;
-    const [fault] = [...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findUpgradeFaults */ .VH)(facts, host), ...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findPeerFaults */ .F9)(facts, host)];
+    const [fault] = [...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_2__/* .findUpgradeFaults */ .VH)(facts, host), ...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_2__/* .findPeerFaults */ .F9)(facts, host)];
     if (fault?.needsRestore)
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('preflight', host, `On ${host.name}, ${fault.message}`);
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('preflight', host, `On ${host.name}, ${fault.message}`);
     if (fault === undefined || (0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(facts.state.intent, 'upgrade-path'))
         return [];
     const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('upgrade-path')}.`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('preflight', host, message);
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('preflight', host, message);
 }
 
 
@@ -24324,16 +24532,20 @@ function checkPathOfFailedNode(facts, host) {
 /* harmony export */   E: () => (/* binding */ withFailedUpgrade),
 /* harmony export */   f: () => (/* binding */ adviseOnOnlyServer)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35461);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38110);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(39026);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35461);
+/* harmony import */ var _notes_taints_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38040);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38110);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(39026);
+
+
 
 
 
@@ -24355,18 +24567,20 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .continuesOnApply */ .mq)(end)
+    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .continuesOnApply */ .mq)(end)
         ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`
         : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
     const { isApiUp } = end.members;
-    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .nextWayBack */ .K6)(start), ...saved });
-    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_7__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
+    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .nextWayBack */ .K6)(start), ...saved });
+    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_10__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
     const wayBack = needsHands
         ? adviseOnOnlyServer(host, previous, restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
-    const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
+    const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
     let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
+    if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_8__/* .isStoppedByTaint */ .$P)(plan))
+        choices = [retry];
     if (kind === 'downgrade')
         choices = [`To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`];
     const notes = isApiUp
@@ -24376,23 +24590,23 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
     if (record?.active?.host === host.name)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeWayBack */ .In)(facts, record, command);
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, command);
     if (own === undefined)
-        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
-    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .recordedWayBack */ .N9)(facts).release]) : own;
-    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeApplyAfterEdit */ .YI)()}`;
-    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
+        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeApplyAfterEdit */ .YI)()}`;
+    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeApplyAfterEdit */ .YI)()}`;
+    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
     if (!host.hasServer && hasNewerServer) {
-        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(each, previous));
-        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
+        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each, previous));
+        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
     if (hasNewerServer)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
-    const halted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
-    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(previous, each));
-    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgain */ .bs)(host, previous)}${then}`;
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
+    const halted = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
+    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each));
+    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .declareAgain */ .bs)(host, previous)}${then}`;
 }
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
     const backup = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
@@ -24423,22 +24637,24 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 /* harmony export */   mZ: () => (/* binding */ describeRestore),
 /* harmony export */   x6: () => (/* binding */ findFaultOfHost)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
 /* harmony import */ var _core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31891);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97711);
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(82850);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(15977);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35411);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(39026);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(42145);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(82850);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(15977);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35411);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(39026);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(42145);
+
 
 
 
@@ -24462,43 +24678,43 @@ function declareAgain({ host }, version) {
 function declareAgainFor(hosts, version) {
     const [first] = hosts;
     const variable = first.host.k3sVersion?.variable ?? (0,_core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(first.host).versionVariable;
-    return `${declareAgain(first, version)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+    return `${declareAgain(first, version)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 function describeWayBack(facts, record, upgrade, broken) {
-    const unfinished = record === null ? [] : (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .listUnfinishedHosts */ .zK)(facts, record);
-    const failed = broken ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
+    const unfinished = record === null ? [] : (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const failed = broken ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
     const previous = failed && findPreviousVersion(facts, record ?? { active: null, target: failed.nodeVersion }, failed);
     if (!failed || !previous || record?.usesCommand)
         return `see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
     let affected = [failed, ...unfinished];
-    if (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined) {
-        const upgraded = facts.hosts.filter((host) => record?.finished.includes(host.name) ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, failed.nodeVersion));
+    if (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined) {
+        const upgraded = facts.hosts.filter((host) => record?.finished.includes(host.name) ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, failed.nodeVersion));
         const keepsServers = findServerNeedingRestore(facts, () => previous) !== undefined;
         affected = [...affected, ...upgraded.filter((host) => !(host.hasServer && keepsServers))];
     }
     const [first, ...others] = [...new Set(affected)].filter(({ entry }) => !entry.leaving);
-    const isLimitedToAgents = !affected.some((host) => host.hasServer) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(failed) !== '';
+    const isLimitedToAgents = !affected.some((host) => host.hasServer) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(failed) !== '';
     if (first && isLimitedToAgents)
         return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
     return describeTakingAllBack(facts, upgrade, failed, previous);
 }
 function describeFaultOfHost(host, release, previous) {
-    if (previous === null || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(host.current?.installedRelease ?? release, previous))
+    if (previous === null || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(host.current?.installedRelease ?? release, previous))
         return null;
-    if (!(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .isSafeToRollBack */ .Xl)(host, { release, before: { version: previous } }))
+    if (!(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .isSafeToRollBack */ .Xl)(host, { release, before: { version: previous } }))
         return null;
     return `k3s exits on ${previous} too, so the fault is probably on ${host.name}, and not in the new release.`;
 }
 function findFaultOfHost(facts) {
-    const [record, failed] = [(0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts), (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts)];
+    const [record, failed] = [(0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts), (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts)];
     if (!record || !failed)
         return null;
-    return describeFaultOfHost(failed, (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '', findPreviousVersion(facts, record, failed));
+    return describeFaultOfHost(failed, (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '', findPreviousVersion(facts, record, failed));
 }
 function findPreviousVersion(facts, { active, target }, failed) {
     const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
-    const version = own ?? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
-    return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(version, each)) ? version : null;
+    const version = own ?? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedWayBack */ .N9)(facts).release;
+    return (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
 function describeTakingAllBack(facts, upgrade, failed, previous) {
     return adviseGoingBack(facts, upgrade, () => previous, declareAgain(failed, previous)).text;
@@ -24507,9 +24723,9 @@ function describeTakingAgentsBack(facts, upgrade, agents, goal) {
     const edit = declareAgainFor(agents, goal(agents[0]));
     return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? goal(host) : ''), edit).text;
 }
-function findServerNeedingRestore(facts, goal = _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO) {
+function findServerNeedingRestore(facts, goal = _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO) {
     return facts.hosts.find((host) => {
-        const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
+        const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
         return host.hasServer && isDowngrade && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
     });
 }
@@ -24522,7 +24738,7 @@ function adviseGoingBack(facts, upgrade, goal, edit) {
         const apply = edit ? describeApplyAfterEdit() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.`;
         return { text: `${editFirst}${apply}`, remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
     }
-    const isDowngrade = facts.hosts.some((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
+    const isDowngrade = facts.hosts.some((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
     const install = isDowngrade ? { ...upgrade, ignorePreflight: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
     const text = `${editFirst}run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(install, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
     return { text, remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(install, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
@@ -24531,25 +24747,25 @@ function describeApplyAfterEdit() {
     return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.` });
 }
 function awaitsRepair(facts, host) {
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
         return false;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
         return false;
     if (host.isMember && !host.hasEtcdDatastore)
         return false;
-    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .hostBlocker */ .vy)(facts, host) === null;
+    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_11__/* .hostBlocker */ .vy)(facts, host) === null;
 }
 function isApplyEnough(facts, goal) {
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts);
     const repaired = failed && awaitsRepair(facts, failed) ? failed : undefined;
-    const coversAllHosts = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.host === null;
-    const continuesUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && coversAllHosts && (failed === undefined || failed.isInService);
+    const coversAllHosts = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.host === null;
+    const continuesUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .upgradesOnApply */ .$c)(facts) && coversAllHosts && (failed === undefined || failed.isInService);
     if (repaired === undefined && !continuesUpgrade)
         return false;
     return facts.hosts.every((host) => {
-        if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
+        if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
             return host === repaired;
-        const needsHaltedRelease = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, goal(host));
+        const needsHaltedRelease = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isHalted */ .xx)(facts, goal(host));
         return !needsHaltedRelease;
     });
 }
@@ -24562,7 +24778,7 @@ function describeRestoreOrFix(facts, server, upgrade) {
         return `${fix} The servers cannot go back in place, and no backup is on record.`;
     return `${fix} To go back instead, look for a backup on ${server.name}, since the cluster has none on record: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk.sqlite.guide)}.`;
 }
-function describeRestore(facts, { release, backup, savedAt } = (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts)) {
+function describeRestore(facts, { release, backup, savedAt } = (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedWayBack */ .N9)(facts)) {
     if (backup === null)
         return null;
     const { name, guide } = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
@@ -24572,17 +24788,17 @@ function describeAge({ state }, savedAt) {
     if (savedAt === null)
         return 'whose age is not on record';
     const seconds = Math.max(0, (state.observed.time ?? 0) - savedAt) / 1000;
-    return `saved ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_8__/* .formatAge */ .nV)(seconds)} ago (${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_8__/* .formatTime */ .fU)(savedAt / 1000)})`;
+    return `saved ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_10__/* .formatAge */ .nV)(seconds)} ago (${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_10__/* .formatTime */ .fU)(savedAt / 1000)})`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
     const release = server.nodeVersion;
     const cause = `${server.name} has run ${release}, so its datastore cannot go back in place.`;
     const keep = declareAgain(server, release);
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
-    const unfinished = facts.hosts.filter((host) => host === failed || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, release));
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts);
+    const unfinished = facts.hosts.filter((host) => host === failed || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, release));
     const [first, ...others] = unfinished.filter(({ entry }) => !entry.leaving);
     if (first && !unfinished.some((host) => host.hasServer)) {
-        const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO);
+        const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO);
         return `${cause} To take the agents back, ${keep} for the cluster, and ${takeBack}`;
     }
     const restore = describeRestore(facts);
@@ -24594,22 +24810,22 @@ function adviseOnHalted(facts, halted) {
     const servers = halted.filter((host) => host.hasServer);
     if (servers.length === 0)
         return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
-    const previous = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
+    const previous = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
     if (findServerNeedingRestore(facts, () => previous))
         return 'Declare a later release.';
     return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, previous)} again or a later release.`;
 }
 function unstartedReleaseNote(facts, host) {
-    const release = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host);
-    if (release === null || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+    const release = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findUnstartedRelease */ .VR)(facts, host);
+    if (release === null || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
         return null;
     const previous = host.nodeVersion;
     const othersKeepRelease = !host.hasServer || findServerNeedingRestore(facts, () => previous);
     const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
-    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host);
-    const isFixDeclared = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(release, declared) && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .minorReleaseOf */ .oG)(release) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .minorReleaseOf */ .oG)(declared);
-    const edit = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host) || isFixDeclared ? '' : `${declare}, and `;
-    const isRepairedByApply = awaitsRepair(facts, host) && (edit !== '' || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared));
+    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host);
+    const isFixDeclared = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(release, declared) && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .minorReleaseOf */ .oG)(release) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .minorReleaseOf */ .oG)(declared);
+    const edit = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host) || isFixDeclared ? '' : `${declare}, and `;
+    const isRepairedByApply = awaitsRepair(facts, host) && (edit !== '' || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isHalted */ .xx)(facts, declared));
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
     const commands = isRepairedByApply ? [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ] : [upgrade, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
     const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
@@ -24629,32 +24845,32 @@ function unstartedReleaseNote(facts, host) {
 /* harmony export */   lj: () => (/* binding */ replacesRestart),
 /* harmony export */   mf: () => (/* binding */ renewsRecord)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94834);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94834);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66619);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32491);
+/* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66619);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
 
 
 
 
 
-const targetOfCluster = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)(({ hosts }) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(hosts));
+const targetOfCluster = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_3__/* .memoize */ .B)(({ hosts }) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(hosts));
 function findTarget({ state }, { mode, host }) {
     if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades)
         return null;
     const { cluster } = state.desired;
-    return host === null ? targetOfCluster(cluster) : (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(cluster.hosts.filter(({ name }) => name === host));
+    return host === null ? targetOfCluster(cluster) : (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(cluster.hosts.filter(({ name }) => name === host));
 }
 function continuesRecord(facts, request, record) {
-    if (!(0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isRecordOf */ .v)(record, request))
+    if (!(0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isRecordOf */ .v)(record, request))
         return false;
     if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades)
         return findTarget(facts, request) === record.target;
     return request.usesCommand === record.usesCommand && (!request.onlyOutdated || record.onlyOutdated === true);
 }
 function renewsRecord(facts) {
-    const [request, record] = [facts.state.intent.maintenance, (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)];
+    const [request, record] = [facts.state.intent.maintenance, (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts)];
     if (request === undefined || record?.target !== null || !continuesRecord(facts, request, record))
         return false;
     const runsPlaybook = request.allowsUnchanged || Boolean(request.ansibleRun?.playbooks.length);
@@ -24663,10 +24879,10 @@ function renewsRecord(facts) {
 function retargetsRecord(facts, request, record) {
     if (request.usesCommand || record.usesCommand)
         return false;
-    if (!(0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isRecordOf */ .v)(record, request) || findTarget(facts, request) === record.target)
+    if (!(0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isRecordOf */ .v)(record, request) || findTarget(facts, request) === record.target)
         return false;
     const covered = facts.hosts.filter(({ name }) => request.host === null || name === request.host);
-    return covered.every((host) => host.entry.leaving || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .targetVersionOf */ .FO)(host) !== '');
+    return covered.every((host) => host.entry.leaving || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .targetVersionOf */ .FO)(host) !== '');
 }
 function replacesRestart(facts, request, record) {
     if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.host !== null)
@@ -24674,7 +24890,7 @@ function replacesRestart(facts, request, record) {
     if (record.target !== null || record.usesCommand || record.active !== null)
         return false;
     const pending = record.pending.flatMap((name) => facts.host(name) ?? []);
-    return pending.length > 0 && pending.every((host) => host.desiredRole === 'agent' && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(host));
+    return pending.length > 0 && pending.every((host) => host.desiredRole === 'agent' && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host));
 }
 
 
@@ -24761,18 +24977,18 @@ function computeOutcome(facts, steps) {
 /* harmony import */ var _core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70205);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(72625);
-/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(23605);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35411);
-/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(46105);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(33035);
-/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(26707);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38110);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(39026);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(63518);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72625);
+/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23605);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35411);
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46105);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(33035);
+/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(26707);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38110);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(39026);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63518);
 
 
 
@@ -24789,83 +25005,83 @@ function computeOutcome(facts, steps) {
 
 
 function planRepairOfFailedNode(facts) {
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind !== 'apply')
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(facts.state).kind !== 'apply')
         return null;
     const repaired = facts.hosts.find((host) => host.node?.beforeRestart?.target && host.did('record-node'));
     const host = repaired ?? facts.hosts.find((each) => hasOtherRelease(facts, each) && checkPath(facts, each).length === 0);
-    const version = host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
+    const version = host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host);
     if (!host || !version)
         return null;
     const why = `An upgrade has left the node down, and the inventory now declares k3s ${version}.`;
-    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .replaceRelease */ .S_)(host, version);
+    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version);
     if (repaired === undefined) {
-        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
+        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_8__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
         if (snapshot.length > 0)
-            return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)(snapshot);
-        const { version: previous, address } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .stateBeforeRestart */ .OG)(facts, host);
+            return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .runSteps */ .rl)(snapshot);
+        const { version: previous, address } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .stateBeforeRestart */ .OG)(facts, host);
         const record = { action: 'record-node', before: { version: previous, address, target: version } };
-        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, version));
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
+        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, version));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
     }
-    const end = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) === host ? [{ action: 'end-maintenance' }] : [];
-    const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
-    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .finishRestart */ .BM)(facts, host), ...end);
+    const end = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts) === host ? [{ action: 'end-maintenance' }] : [];
+    const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
+    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .finishRestart */ .BM)(facts, host), ...end);
 }
 function hasOtherRelease(facts, host) {
-    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
-    if (declared === '' || host.wasStarted || !(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .awaitsRepair */ .Xg)(facts, host))
+    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host);
+    if (declared === '' || host.wasStarted || !(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .awaitsRepair */ .Xg)(facts, host))
         return false;
     if (facts.state.intent.failedHosts !== undefined)
         return false;
-    const tried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host);
-    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
+    const tried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listTriedReleases */ .JG)(facts, host);
+    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
     if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(declared, previous))
         return tried.some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
-    const isUntried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .exitsOnOtherRelease */ .gT)(host, declared) || tried.every((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
-    return isUntried && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared);
+    const isUntried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .exitsOnOtherRelease */ .gT)(host, declared) || tried.every((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
+    return isUntried && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, declared);
 }
 function checkPath(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
-    const server = record === null && !host.hasServer ? undefined : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .findServerNeedingRestore */ .Rb)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
+    const server = record === null && !host.hasServer ? undefined : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server === undefined)
-        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_8__/* .checkPathOfFailedNode */ .M)(facts, host);
+        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_9__/* .checkPathOfFailedNode */ .M)(facts, host);
     if (record !== null)
-        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_12__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
+        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
     return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host]);
 }
 function checkFailedUpgrade(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host.wasStarted || !host.keepsExiting || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) !== host)
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host.wasStarted || !host.keepsExiting || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts) !== host)
         return null;
     const [obstacle] = hasOtherRelease(facts, host) ? checkPath(facts, host) : [];
     if (obstacle !== undefined)
         return obstacle;
-    const isTried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host)));
-    if (((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_12__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
-        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_12__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
+    const isTried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host)));
+    if (((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
+        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
     return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
 function planRepairInOutage(facts, blocked) {
-    const host = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findOnlyServer */ .zg)(facts);
-    const [installed, version] = [host?.current?.installedRelease, host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host)];
+    const host = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findOnlyServer */ .zg)(facts);
+    const [installed, version] = [host?.current?.installedRelease, host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host)];
     const request = facts.state.intent.maintenance;
-    const isUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isOperatorsUpgrade */ .Ch)(facts) && !request?.usesCommand && !request?.abandons;
+    const isUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isOperatorsUpgrade */ .Ch)(facts) && !request?.usesCommand && !request?.abandons;
     if (!host || !installed || !version || host.wasStarted)
         return null;
-    if (!isUpgrade && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind !== 'apply')
+    if (!isUpgrade && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(facts.state).kind !== 'apply')
         return null;
     if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore)
         return null;
     const isOlder = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(version, installed);
     if (isOlder && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite)) {
         const cause = `k3s ${installed} keeps exiting on ${host.name}. fleet-role does not install ${version}, which may no longer read the datastore.`;
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
     }
     const isRequested = isUpgrade || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
-    if (!isOlder && !(isRequested && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isLaterPatchDeclared */ .Do)(host)))
+    if (!isOlder && !(isRequested && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isLaterPatchDeclared */ .Do)(host)))
         return null;
     const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
 }
 
 
@@ -24886,14 +25102,14 @@ function planRepairInOutage(facts, blocked) {
 /* harmony export */ });
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35461);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(72625);
-/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80596);
-/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23605);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35411);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35461);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72625);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80596);
+/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(23605);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35411);
 
 
 
@@ -24916,7 +25132,7 @@ function findUnfinishedUpgrade(start, now, steps) {
     if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done'))
         return null;
     const running = host.isInService ? host.node?.version : null;
-    const recorded = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .stateBeforeRestart */ .OG)(start, host);
+    const recorded = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .stateBeforeRestart */ .OG)(start, host);
     const before = running && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(running, last.version) ? { ...recorded, version: running } : recorded;
     return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
@@ -24925,7 +25141,7 @@ function failedBeforeStart(start, now, step) {
     if (step.action !== 'restart-service' || step.state !== 'failed' || !step.version || !host)
         return false;
     if (host.keepsExiting)
-        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .exitsOnOtherRelease */ .gT)(host, step.version);
+        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .exitsOnOtherRelease */ .gT)(host, step.version);
     const service = host.service(step.role);
     return service?.state === 'running' && service.instance === start.host(step.host)?.service(step.role)?.instance;
 }
@@ -24950,26 +25166,26 @@ function planUpgradeRollback(facts, upgrade) {
     const host = facts.host(upgrade.host);
     const done = facts.state.observed.done.slice(upgrade.doneCount).map(({ action }) => action);
     if (host === undefined || done.includes('await-workloads'))
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)([]);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)([]);
     const why = `k3s ${release} has not come up, so the node returns to ${before.version}.`;
     const action = replaceRelease(host, before.version ?? '');
     if (!done.includes('restart-service')) {
-        const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkQuorumKept */ .Sj)(facts, host);
-        return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused) : (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, action);
+        const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkQuorumKept */ .Sj)(facts, host);
+        return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)(refused) : (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, action);
     }
-    const blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterBlockers */ .Sd)(facts);
+    const blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .clusterBlockers */ .Sd)(facts);
     if (blockers.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(blockers.map((each) => ({ ...each, retryable: true })));
-    const isVerified = host.host.role === 'agent' || [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts).values()].includes((0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .recordedWayBack */ .N9)(facts).release);
-    const endsRecord = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts) === host && isVerified;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)(blockers.map((each) => ({ ...each, retryable: true })));
+    const isVerified = host.host.role === 'agent' || [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values()].includes((0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .recordedWayBack */ .N9)(facts).release);
+    const endsRecord = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) === host && isVerified;
     const end = endsRecord ? { action: 'end-maintenance', halts: release } : halt(facts, release);
-    return ((0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, before) ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, end, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .finishRestart */ .BM)(facts, host)));
+    return ((0,_node_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .verifyRestart */ .Nb)(facts, { host, why, action }, before) ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, end, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .finishRestart */ .BM)(facts, host)));
 }
 function replaceRelease({ host }, version) {
     return { action: 'restart-service', role: host.role, version, replacesFailed: true };
 }
 function halt(facts, halts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts);
     return record === null ? { action: 'end-maintenance', halts } : { action: 'record-maintenance', record, halts };
 }
 
@@ -24988,14 +25204,14 @@ function halt(facts, halts) {
 /* harmony export */   z4: () => (/* binding */ isLeftForLater),
 /* harmony export */   zK: () => (/* binding */ listUnfinishedHosts)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(94834);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50264);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(94834);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50264);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8345);
 /* harmony import */ var _core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32541);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2351);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2351);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
 
 
 
@@ -25008,12 +25224,12 @@ function selectHosts(facts, request) {
     const selected = facts.hosts.filter((host) => isSelected(facts, host, request));
     const isLeader = ({ name }) => name === facts.state.observed.leader;
     const leaderLast = selected.toSorted((a, b) => Number(isLeader(a)) - Number(isLeader(b)));
-    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__/* .ROLES */ .gg.flatMap((role) => leaderLast.filter(({ desiredRole }) => desiredRole === role));
+    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLES */ .gg.flatMap((role) => leaderLast.filter(({ desiredRole }) => desiredRole === role));
 }
 function isSelected(facts, host, request) {
-    if (!needsMaintenance(host, request) || (request.followsApply && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM)(host)))
+    if (!needsMaintenance(host, request) || (request.followsApply && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM)(host)))
         return false;
-    if (request.onlyOutdated && !(0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOutdatedSettings */ .Cl)(host))
+    if (request.onlyOutdated && !(0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .hasOutdatedSettings */ .Cl)(host))
         return false;
     if (request.host !== null)
         return host.name === request.host;
@@ -25028,12 +25244,12 @@ function needsMaintenance(host, request) {
 }
 function needsUpgrade(host, { mode, host: named }) {
     const isVersionInDoubt = host.name === named && host.keepsExiting;
-    return _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && (isVersionInDoubt || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(host));
+    return _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && (isVersionInDoubt || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsVersion */ .hu)(host));
 }
-const declaredRoles = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
+const declaredRoles = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts }) => new Map(hosts.map(({ name, role }) => [name, role])));
 function listPendingNames({ state }, { pending }) {
     const roles = declaredRoles(state.desired.cluster);
-    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__/* .ROLES */ .gg.flatMap((role) => pending.filter((name) => roles.get(name) === role));
+    return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLES */ .gg.flatMap((role) => pending.filter((name) => roles.get(name) === role));
 }
 function listUnfinishedHosts(facts, record) {
     const planned = new Map(facts.hosts.map((host) => [host.name, host]));
@@ -25044,13 +25260,13 @@ function listUnfinishedHosts(facts, record) {
         .toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)) || Number(isDrained(b)) - Number(isDrained(a)));
 }
 function isLeftForLater(facts, host) {
-    const active = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.active;
+    const active = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.active;
     const isAgentInProgress = active?.host === host.name && active.member === null && !active.awaitsWorkloads;
     const isAway = (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
     return isAway && !isAgentInProgress;
 }
 function catchesUpLater(facts, request, host) {
-    const isFirstTurn = !(0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name);
+    const isFirstTurn = !(0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name);
     const hasEvidence = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || (request.onlyOutdated && isFirstTurn);
     if (!hasEvidence || request.host !== null || !isLeftForLater(facts, host))
         return false;
@@ -25073,20 +25289,24 @@ function catchesUpLater(facts, request, host) {
 /* harmony export */   wR: () => (/* binding */ checkCommandDeadline)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15072);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(50264);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3126);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58523);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(84957);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38110);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(17146);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(23658);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58523);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(84957);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38110);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(17146);
+
+
 
 
 
@@ -25107,8 +25327,8 @@ function resume({ mode, host, onlyOutdated }) {
 }
 function ownOptions({ allowsUnchanged, onlyOutdated }) {
     if (!allowsUnchanged || onlyOutdated)
-        return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionToChange */ .fN)('command')}`;
-    return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionToChange */ .fN)('allow-unchanged')}`;
+        return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('command')}`;
+    return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('allow-unchanged')}`;
 }
 function abandon(record) {
     return { ...resume({ ...record, onlyOutdated: undefined }), abandon: true };
@@ -25118,13 +25338,13 @@ function orAbandon(record, remedy) {
 }
 function describeUnfinished(facts, record, request) {
     const { target, active } = record;
-    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).backup;
-    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, target ?? '');
-    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).backup;
+    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, target ?? '');
+    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
-    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(host.declaredVersion, target));
+    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(host.declaredVersion, target));
     const work = target === null ? 'A restart' : `${isDowngrade ? 'A downgrade' : 'An upgrade'} to ${target}`;
-    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(pending)}`;
+    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
     const activeHost = facts.host(active?.host ?? '');
     if (activeHost?.isCordonedByUs)
@@ -25133,7 +25353,7 @@ function describeUnfinished(facts, record, request) {
         sentences.push(`The new release has not been verified on ${active.host}.`);
     if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)
         sentences.push('The commit has changed, so a playbook would also run on the finished nodes again.');
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findFaultOfHost */ .x6)(facts);
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findFaultOfHost */ .x6)(facts);
     if (fault !== null)
         sentences.push(fault);
     const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
@@ -25147,92 +25367,96 @@ function adviseOnRecord(facts, record, request) {
     const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
     if (reverted !== null)
         return reverted;
-    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)([host.host]) === newTarget);
+    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .formatTarget */ .P4)([host.host]) === newTarget);
     if (newTarget !== null && !isNewTargetHalted)
         return adviseOnNewTarget(facts, record, newTarget);
-    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM);
+    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsNewerVersion */ .iM);
     if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
         return adviseInstallingDeclared(facts, record, 'To continue,');
     const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
     if (request !== undefined)
         sentences.push(describeDifference(record, request));
-    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
+    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
     let condition = 'If its run has ended';
     if (stoppedAt?.keepsExiting)
         condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
-    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .continuesOnApply */ .mq)(facts))
+    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .continuesOnApply */ .mq)(facts))
         condition = 'Once its workloads are ready, the next apply continues. If you cannot wait';
     let options = '';
     if (record.usesCommand)
         options = ` and ${ownOptions(record)}`;
     else if (request?.usesCommand && record.target === null)
-        options = ` without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`;
-    const commands = [...listServersInTheWay(facts, record).map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz), resume(record)];
-    const wayOn = `${condition}, continue with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...commands)}${options}`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
-        sentences.push(`${wayOn}, or give it up with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`);
-    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findFaultOfHost */ .x6)(facts) !== null)
+        options = ` without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}`;
+    const commands = [...listServersInTheWay(facts, record).map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .uncordon */ .Jz), resume(record)];
+    const wayOn = `${condition}, continue with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...commands)}${options}`;
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
+        sentences.push(`${wayOn}, or give it up with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`);
+    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findFaultOfHost */ .x6)(facts) !== null || mayAwaitVoteOnly(facts))
         sentences.push(`${wayOn}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
-    const remedy = orAbandon(record, record.usesCommand ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(...commands));
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+    const remedy = orAbandon(record, record.usesCommand ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(...commands));
     return { text: sentences.join(' '), remedy };
+}
+function mayAwaitVoteOnly(facts) {
+    const isTainted = facts.hosts.some(({ node }) => node?.otherTaints?.includes(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_1__/* .VOTE_ONLY */ .mQ));
+    return isTainted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined;
 }
 function listServersInTheWay(facts, { pending }) {
     const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
-    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)((0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).filter(({ isMember }) => isMember)) : [];
+    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)((0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_4__/* .listTakenOutHosts */ .n)(facts).filter(({ isMember }) => isMember)) : [];
 }
 function adviseOnRevertedFix(facts, record) {
-    const fix = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
+    const fix = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
     const host = facts.hosts.find((each) => {
-        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(each);
-        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(declared, record.target);
-        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each);
+        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(each);
+        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(declared, record.target);
+        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(each);
     });
-    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts);
-    if (host === undefined || (hasFixFailed && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release)))
+    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasUpgradeFailed */ .au)(facts);
+    if (host === undefined || (hasFixFailed && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).release)))
         return null;
-    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
-    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}.`;
+    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
+    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}.`;
     const next = hasFixFailed
-        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, resume(record))}`
-        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
-    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
-    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
+        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeWayBack */ .In)(facts, record, resume(record))}`
+        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
+    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
+    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE) };
 }
 function adviseOnNewTarget(facts, record, declared) {
-    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
-    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_10__/* .retargetsRecord */ .X4)(facts, record, record))
+    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
+    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_13__/* .retargetsRecord */ .X4)(facts, record, record))
         return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. ${lead}`);
     const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
         return {
-            text: `${cause} To give it up, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`,
-            remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(abandon(record)),
+            text: `${cause} To give it up, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`,
+            remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(abandon(record)),
         };
-    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
-    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
+    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE) };
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .findServerNeedingRestore */ .Rb)(facts);
+    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server !== undefined) {
-        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
-        return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE) };
+        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE) };
     }
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const changesRole = failed && role && role !== failed.desiredRole;
-    const edit = changesRole ? `first keep ${failed.name} ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__/* .withArticle */ .vJ)(role)} in the inventory` : '';
-    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, edit);
-    return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : remedy) };
+    const edit = changesRole ? `first keep ${failed.name} ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__/* .withArticle */ .vJ)(role)} in the inventory` : '';
+    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO, edit);
+    return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : remedy) };
 }
 function mayPredateUpgrade({ members, state: { intent } }) {
-    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
+    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
 }
 function findNewTarget(facts, record) {
     if (mayPredateUpgrade(facts))
         return null;
-    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_10__/* .findTarget */ .FB)(facts, record);
+    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_13__/* .findTarget */ .FB)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -25242,57 +25466,57 @@ function describeDifference(record, request) {
         return `It covers ${record.host ?? 'every host'}, but this run is for ${request.host ?? 'every host'}.`;
     }
     if (request.usesCommand === record.usesCommand)
-        return `It began without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('only-outdated')}.`;
+        return `It began without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('only-outdated')}.`;
     const [began, now] = record.usesCommand ? ['with', 'none'] : ['without', 'one'];
-    return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
+    return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
-    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz)(name));
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(hosts);
+    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
     if (uncordons.length > 0) {
-        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...uncordons)}.`);
+        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...uncordons)}.`);
     }
     if (unreachable.length > 0)
         fixes.push(describeUnreachableHosts(record, unreachable));
     const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
-    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
+    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
     const reconnect = names.map((host) => ({ kind: 'reconnect', host }));
     const actions = [...reconnect, ...uncordons, record.usesCommand ? { kind: 'manual' } : resume(record)];
     return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
-        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
-        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
+        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
+        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
+    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
     return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host) === null)
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
     const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
-    const override = `If its log shows a damaged datastore, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
+    const override = `If its log shows a damaged datastore, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .openDeadline */ .LH)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
-    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`;
-    const remedy = orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)({ kind: 'wait' }));
+    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`;
+    const remedy = orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)({ kind: 'wait' }));
     return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
 }
 
@@ -25315,7 +25539,7 @@ function checkCommandDeadline(facts) {
 /* harmony export */   dT: () => (/* binding */ checkBeforeRestart),
 /* harmony export */   tt: () => (/* binding */ refuseVersion)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(94834);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(94834);
 /* harmony import */ var _core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38668);
 /* harmony import */ var _core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(70205);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(3126);
@@ -25326,14 +25550,14 @@ function checkCommandDeadline(facts) {
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63412);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(8345);
 /* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(53412);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32491);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19692);
-/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(11009);
-/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(86181);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(15977);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19692);
+/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(11009);
+/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(86181);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(15977);
 
 
 
@@ -25356,12 +25580,12 @@ function checkCommandDeadline(facts) {
 function refuse(code, { name }, message, remedy = _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE) {
     return [{ code, message, hosts: [name], remedy }];
 }
-const listHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
+const listHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_15__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
     if (host.isCordonedByUs)
         return true;
     return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
 }));
-const checkHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
+const checkHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_15__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
 function checkBeforeRestart(facts, host) {
     const outOfService = listHostsOutOfService(facts);
     const others = outOfService.filter((other) => other !== host);
@@ -25371,14 +25595,14 @@ function checkBeforeRestart(facts, host) {
     return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
 function checkQuorumKept(facts, host) {
-    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__/* .checkVoterRestart */ .S1)(facts, host) : null;
+    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_13__/* .checkVoterRestart */ .S1)(facts, host) : null;
     return refusal === null ? [] : [refusal];
 }
 function checkHealth(facts, hosts = facts.hosts) {
     const refused = (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkEndState */ .$j)(facts, hosts);
     if (refused.length > 0)
         return refused;
-    const finished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
+    const finished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
     return hosts.flatMap((host) => {
         const unmet = finished.includes(host.name) && host.current !== null ? (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) : null;
         return unmet === null ? [] : (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseUnmet */ .eq)(facts, host, unmet);
@@ -25386,10 +25610,10 @@ function checkHealth(facts, hosts = facts.hosts) {
 }
 function checkRestartable(facts, host) {
     const { name } = host;
-    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .disruptionBlocker */ .C9)(facts, host);
+    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_14__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_14__/* .disruptionBlocker */ .C9)(facts, host);
     if (blocker?.code === 'old-k3s') {
         const runs = facts.state.observed.isLive ? 'runs' : 'was declared with';
-        const setting = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts)
+        const setting = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .upgradesOnApply */ .$c)(facts)
             ? ` Set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .UPGRADE */ .XU}: false until a supported release runs and is declared.`
             : '';
         const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .OLDEST_SUPPORTED */ .nq} or later. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseUpgradeByHand */ .xp)(host.host)}${setting}`;
@@ -25412,7 +25636,7 @@ function checkRole(facts, host) {
 function checkOtherServersUncordoned(facts, host) {
     if (host.desiredRole !== 'server')
         return [];
-    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .requireNoServerOut */ .A)(facts, host);
+    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_12__/* .requireNoServerOut */ .A)(facts, host);
     if (takenOut !== null)
         return [takenOut];
     if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(facts.state.intent, 'cordoned-server'))
@@ -25420,7 +25644,7 @@ function checkOtherServersUncordoned(facts, host) {
     const other = facts.hosts.find((each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs);
     if (other === undefined)
         return [];
-    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or lift a leftover cordon with ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_10__/* .quoteWords */ .AD)('kubectl', 'uncordon', other.host.nodeName ?? other.name)}. Then run this again. If you keep it cordoned on purpose, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
+    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or lift a leftover cordon with ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_11__/* .quoteWords */ .AD)('kubectl', 'uncordon', other.host.nodeName ?? other.name)}. Then run this again. If you keep it cordoned on purpose, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
     return refuse('cordoned-server', host, message);
 }
 function checkNoCordonLeft(hosts) {
@@ -25435,7 +25659,7 @@ function checkAfterRestart(facts, host, before, target) {
     const unhealthy = (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host]);
     if (unhealthy.length > 0)
         return unhealthy.map((each) => ({ ...each, retryable: true }));
-    if (target !== undefined && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, target))
+    if (target !== undefined && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsVersion */ .hu)(host, target))
         return refuseVersion(host, target);
     return checkSameNode(facts, host, before, (target ?? before.target) !== undefined);
 }
@@ -25469,15 +25693,19 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
 /* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58523);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53412);
-/* harmony import */ var _core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85324);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(72625);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35411);
+/* harmony import */ var _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55532);
+/* harmony import */ var _core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97133);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(53412);
+/* harmony import */ var _core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85324);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(72625);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35411);
+
+
 
 
 
@@ -25489,17 +25717,17 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 
 function beginRestart(facts, restart) {
     const { host, why, action } = restart;
-    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkBeforeRestart */ .dT)(facts, host);
+    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkBeforeRestart */ .dT)(facts, host);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .stop */ .ds)(refused);
     const beforeRestart = [];
     if (host.isSteady && !host.isDrained)
         beforeRestart.push(buildDrain(facts, restart));
     beforeRestart.push(...(restart.preparation ?? []));
     if (beforeRestart.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...beforeRestart);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .batch */ .vA)(host.name, why, ...beforeRestart);
     const waits = restart.awaitsAtOnce ? awaitReturn(facts, restart, host.node?.beforeRestart ?? {}) : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
 }
 function withBackup(action) {
     if (action.action === 'restart-service')
@@ -25513,7 +25741,7 @@ function buildDrain({ members, hosts }, { host, action }) {
     if (action.action === 'run-command')
         return { ...host.drainAction, ifLeft: 'restarts' };
     let drain = host.drainForRestart;
-    const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion);
+    const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion);
     if (isDowngrade)
         drain = { ...drain, keepsUnready: true };
     if (drain.ifLeft === 'restarts')
@@ -25522,46 +25750,46 @@ function buildDrain({ members, hosts }, { host, action }) {
         return { ...drain, keepsPods: true };
     if (action.version === undefined)
         drain = { ...drain, keepsBlocked: true };
-    else if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(action.version) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(host.nodeVersion))
+    else if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(action.version) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.nodeVersion))
         drain = { ...drain, keepsBlocked: true, keepsTied: true };
     const isOnlyServer = hosts.every((each) => each.isUp('server') === (each === host));
     return isOnlyServer || isDowngrade ? { ...drain, keepsDns: true } : drain;
 }
 function recordNode(host) {
-    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
+    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
 }
 function verifyRestart(facts, restart, before) {
     const { host, why, action } = restart;
     const wasAwaitedSinceRestart = host.did('await-ready', action.action);
     if (!wasAwaitedSinceRestart)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
-    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
-    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused) : null;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
+    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
+    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .stop */ .ds)(refused) : null;
 }
 function awaitReturn(facts, restart, before) {
     const { role } = restart.host.host;
     const { version } = restart.action;
-    const reachesKubelet = before.reachesKubelet === true && !(0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(facts.state.intent, 'node-address');
+    const reachesKubelet = before.reachesKubelet === true && !(0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(facts.state.intent, 'node-address');
     const awaitReady = {
         action: 'await-ready',
         role,
         ...(version !== undefined && { version }),
         ...(reachesKubelet && { reachesKubelet }),
     };
-    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
+    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
 }
 function isLeftToUpgrade(facts, host) {
-    const { target, active } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts) ?? {};
-    return Boolean(target) && active?.host === host.name && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind === 'apply' && !host.wasStarted;
+    const { target, active } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts) ?? {};
+    return Boolean(target) && active?.host === host.name && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .runOf */ .ng)(facts.state).kind === 'apply' && !host.wasStarted;
 }
 function awaitsWorkloads(facts, host) {
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host || isLeftToUpgrade(facts, host))
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host || isLeftToUpgrade(facts, host))
         return false;
     const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
-    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent);
+    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(facts.state.intent);
 }
 function finishRestart(facts, host) {
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent))
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(facts.state.intent))
         return [{ action: 'uncordon' }];
     if (isLeftToUpgrade(facts, host) && host.isCordonedByUs)
         return [{ action: 'uncordon', precedesWait: true }];
@@ -25571,22 +25799,25 @@ function finishRestart(facts, host) {
 function buildWorkloadWait(facts, host) {
     const { state } = facts;
     let wait = { action: 'await-workloads', ifUnready: decideIfUnready(facts, host) };
-    if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
+    if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
         wait = { ...wait, acceptsStranded: true };
     if (host.node?.unschedulable && !host.isCordonedByUs)
         wait = { ...wait, staysCordoned: true };
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
+    const gainedTaints = (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listGainedTaints */ .w)((0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listTaintsBefore */ .J)(facts, host), (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(host.node));
+    if (gainedTaints.length > 0)
+        wait = { ...wait, gainedTaints };
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
         wait = { ...wait, takenOut: 'other' };
     return wait;
 }
 function decideIfUnready(facts, host) {
     const { state } = facts;
-    if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
+    if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
         return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
     }
-    const isRollout = (0,_core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
-    const hasNewRelease = host.did('restart-service') && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
-    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
+    const isRollout = (0,_core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_4__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
+    const hasNewRelease = host.did('restart-service') && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
+    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }
 
 
@@ -27389,8 +27620,8 @@ function checkRoutes(hostName, routes, probes) {
 /* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8345);
 /* harmony import */ var _core_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37444);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(46463);
 
 
 
@@ -27409,7 +27640,7 @@ function isRepair(facts, plan, host) {
     const { intent } = facts.state;
     if (intent.maintenance !== undefined)
         return resumesNodeRestart(facts, plan, host);
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .isNodeOperation */ .os)(intent))
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isNodeOperation */ .os)(intent))
         return !plan.has(host, 'take-out');
     if (host.current === null)
         return (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isGivenUp */ .hF)(facts, host);
@@ -27418,7 +27649,7 @@ function isRepair(facts, plan, host) {
 function resumesNodeRestart(facts, plan, host) {
     if (host.entry.isOutOfTurn)
         return host.keepsExiting;
-    const isInProgress = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name;
+    const isInProgress = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name;
     const disruptsWorkingNode = host.isInService && plan.has(host, _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .displacesPods */ .n4);
     return isInProgress && !disruptsWorkingNode;
 }
@@ -27745,12 +27976,14 @@ function listDisruptedNodes(facts, plan, changing, servers) {
         const disruptionIndex = steps.findIndex((step) => step.host === host.name && (0,step_properties/* displacesPods */.n4)(step));
         const endsPods = plan.has(host, 'run-command', 'take-out', 'delete-node', (step) => 'stopsPods' in step);
         const drains = ownSteps.filter((step) => step.action === 'drain');
+        const restarts = plan.has(host, facts.state.intent.maintenance?.allowsUnchanged ? 'restart-service' : step_properties/* restartsService */.qM);
         return {
             ...(drains.find(({ ifLeft }) => ifLeft === undefined) ?? drains[0]),
             host: host.name,
             node: host.host.nodeName ?? host.name,
             isDrained: plan.has(host, 'drain'),
             podsSurvive: host.runsUnderSystemd && !endsPods,
+            restartsServerContainer: restarts && host.desiredRole === 'server' && !host.runsUnderSystemd,
             upgradesServer: host.desiredRole === 'server' && ownSteps.some(startsNewRelease),
             earlierChanges: nodeChangeIndexes.filter((index) => index < disruptionIndex).length,
             isRemoved: plan.has(host, 'delete-node'),
@@ -28197,11 +28430,13 @@ function withoutRefusedGoals(plan) {
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(28469);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
-/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19692);
-/* harmony import */ var _summary_parts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19615);
-/* harmony import */ var _summary_purpose_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5423);
-/* harmony import */ var _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(89492);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8031);
+/* harmony import */ var _core_plan_notes_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38040);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19692);
+/* harmony import */ var _summary_parts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19615);
+/* harmony import */ var _summary_purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5423);
+/* harmony import */ var _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(89492);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(8031);
+
 
 
 
@@ -28212,8 +28447,8 @@ function withoutRefusedGoals(plan) {
 function summarizeDrainOrUncordon(report, goal, plan, { firstFinding, preflight }) {
     const [host = ''] = goal.hosts;
     const isDrain = goal.kind === 'drain';
-    if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .isUnfinished */ .ui)(report)) {
-        const progress = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .describeProgress */ .OH)(report, plan);
+    if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_5__/* .isUnfinished */ .ui)(report)) {
+        const progress = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_5__/* .describeProgress */ .OH)(report, plan);
         return { body: isDrain ? [...progress, describeIncompleteDrain(goal)] : progress };
     }
     if (plan.refusals.length > 0) {
@@ -28223,16 +28458,16 @@ function summarizeDrainOrUncordon(report, goal, plan, { firstFinding, preflight 
     if (plan.steps.length === 0)
         return { body: [`Nothing to do: ${host} is in service.`, ...firstFinding] };
     const caveats = isDrain ? describeShutdownRisks(goal, plan) : describeRemainingCordon(goal, plan);
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report)) {
-        const body = [(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .Sn)(plan), ...describeImpact(plan), ...caveats, ...firstFinding, ...preflight];
-        return { body, closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_6__/* .NOTHING_CHANGED */ .D] };
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .gl)(report)) {
+        const body = [(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn)(plan), ...describeImpact(plan), ...caveats, ...firstFinding, ...preflight];
+        return { body, closing: [_summary_parts_js__WEBPACK_IMPORTED_MODULE_7__/* .NOTHING_CHANGED */ .D] };
     }
     if (isDrain) {
         const next = `When you have finished with the machine, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .uncordon */ .Jz)(host))}.`;
         return { body: [`Done: ${host} is taken out, and can be turned off.`, ...caveats, ...firstFinding, next] };
     }
-    const staysCordoned = caveats.length > 0;
-    return { body: [`Done: ${host} is ${staysCordoned ? 'ready' : 'back in service'}.`, ...caveats, ...firstFinding] };
+    const takesPods = caveats.length === 0 && !(0,_core_plan_notes_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .hasGainedTaint */ .fu)(plan, host);
+    return { body: [`Done: ${host} is ${takesPods ? 'back in service' : 'ready'}.`, ...caveats, ...firstFinding] };
 }
 function describeIncompleteDrain({ hosts: [host], wasTakenOut }) {
     if (wasTakenOut)
@@ -28241,7 +28476,7 @@ function describeIncompleteDrain({ hosts: [host], wasTakenOut }) {
 }
 function describeRefusedUncordon(report, host, { steps }) {
     const refused = `${host} cannot return to service yet.`;
-    const hasRun = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .gl)(report);
+    const hasRun = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .gl)(report);
     const removesMark = steps.some(({ action, state }) => action === 'take-back' && (state === 'done' || !hasRun));
     if (!removesMark)
         return refused;
@@ -28269,7 +28504,7 @@ function describeShutdownRisks({ hosts: [host], tolerance }, { impact }) {
 function describeRemainingCordon({ hosts: [host], node }, { steps }) {
     if (!steps.some((step) => 'staysCordoned' in step))
         return [];
-    const command = (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('kubectl', 'uncordon', node);
+    const command = (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWords */ .AD)('kubectl', 'uncordon', node);
     return [`${host} keeps a cordon that is not fleet-role's. To lift it, run ${command}.`];
 }
 
@@ -29805,6 +30040,7 @@ const GROUP_BY_CODE = {
     'readable-secret': 'warnings',
     'secrets-remain': 'warnings',
     'workloads-not-ready': 'warnings',
+    'node-tainted': 'warnings',
     'pods-stranded': 'warnings',
     'pods-deleted': 'warnings',
     'role-flags': 'warnings',
@@ -29822,6 +30058,7 @@ const URGENT_WARNINGS = [
     'pin-differs',
     'playbook-drops-guards',
     'playbook-recreates',
+    'host-agent-upgrades',
     'collection-rejects',
     'playbook-rejects',
 ];
@@ -30396,6 +30633,8 @@ var manual = __webpack_require__(24604);
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var remedy = __webpack_require__(63412);
+// EXTERNAL MODULE: ./lib/core/plan/notes/taints.js
+var taints = __webpack_require__(38040);
 // EXTERNAL MODULE: ./lib/core/plan/outline/goals.js
 var outline_goals = __webpack_require__(2186);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -30423,6 +30662,7 @@ var summary_purpose = __webpack_require__(5423);
 // EXTERNAL MODULE: ./lib/core/report/summary/steps-despite-refusals.js
 var steps_despite_refusals = __webpack_require__(30893);
 ;// CONCATENATED MODULE: ./lib/core/report/summary/failed-run.js
+
 
 
 
@@ -30463,7 +30703,8 @@ function describeWhatFailed(report, plan, host) {
         return `The ${operation} failed.`;
     const wasRolledBack = plan.purpose.some(({ kind, hosts }) => kind === 'roll-back' && hosts.includes(host));
     const needsRepair = (0,select_findings/* selectFindings */.RN)(plan).nodeStates.some(({ brief, hosts }) => brief !== null && hosts.includes(host));
-    return `The ${operation} failed on ${host}${wasRolledBack && !needsRepair ? ', which is back in service' : ''}.`;
+    const isBack = wasRolledBack && !needsRepair && !(0,taints/* hasGainedTaint */.fu)(plan, host);
+    return `The ${operation} failed on ${host}${isBack ? ', which is back in service' : ''}.`;
 }
 function nameOperation(plan, step, host = '') {
     const migrates = plan.steps.some((each) => 'toEtcd' in each && each.host === step?.host);
@@ -30513,6 +30754,7 @@ var node_states = __webpack_require__(59272);
 // EXTERNAL MODULE: ./lib/core/report/summary/unfinished-run.js
 var unfinished_run = __webpack_require__(89492);
 ;// CONCATENATED MODULE: ./lib/core/report/summary/interruption.js
+
 
 
 
@@ -30607,7 +30849,7 @@ function listChoices(report, whole, invocation) {
 function describeWayBack(plan) {
     if (plan.purpose.some((goal) => (0,outline_goals/* changesRoles */.pZ)(goal) && goal.kind !== 'rejoin'))
         return 'To give the change up, revert its commit.';
-    if ((0,outline_goals/* hasGoal */.st)(plan, 'upgrade'))
+    if ((0,outline_goals/* hasGoal */.st)(plan, 'upgrade') && !(0,taints/* isStoppedByTaint */.$P)(plan))
         return `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/trouble/upgrade-problems.md#go-back')}.`;
     const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
     return abandon && (0,outline_goals/* hasGoal */.st)(plan, 'restart') ? `To give the restart up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}.` : null;
@@ -33441,16 +33683,20 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony export */   B: () => (/* binding */ isUnprovisionedServer),
 /* harmony export */   U: () => (/* binding */ HostFacts)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(94834);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50264);
-/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(79098);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55538);
-/* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
-/* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81098);
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19209);
-/* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53412);
-/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85324);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(46463);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(94834);
+/* harmony import */ var _core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13950);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3126);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
+/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(79098);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55538);
+/* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74145);
+/* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81098);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19209);
+/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
+/* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(53412);
+/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85324);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(46463);
 
 
 
@@ -33461,7 +33707,11 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 
 
 
-const stepsByHost = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
+
+
+
+
+const stepsByHost = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
 class HostFacts {
     entry;
     host;
@@ -33500,10 +33750,10 @@ class HostFacts {
         return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
     }
     get isDeclaredLost() {
-        return (0,_lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(this.#state.desired, this.entry);
+        return (0,_lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeclaredLost */ .H)(this.#state.desired, this.entry);
     }
     service(role) {
-        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
+        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
     }
     isUp(role) {
         const state = this.service(role)?.state;
@@ -33517,13 +33767,13 @@ class HostFacts {
     get isProvisioned() {
         if (this.current?.services.kind === 'unknown')
             return true;
-        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
+        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
     }
     get runsUnderSystemd() {
         const isObserved = this.#state.observed.isLive && this.service('server') !== null && this.isProvisioned;
         if (!isObserved)
             return this.host.runtime === 'native';
-        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
+        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
     }
     get hasFenceFile() {
         return this.current?.roleFile === 'nobody';
@@ -33543,16 +33793,16 @@ class HostFacts {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(tombstone, null) === false;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(tombstone, null) === false;
     }
     get hasServerData() {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(tombstone, null) === true;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(tombstone, null) === true;
     }
     get isOnSqlite() {
-        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
+        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
             return false;
         const { isSqlite, identity } = this.#members;
         if (identity === null)
@@ -33578,7 +33828,7 @@ class HostFacts {
         return lacksRecoveryRecord || servesOldCluster;
     }
     get recovery() {
-        return (0,_observed_host_js__WEBPACK_IMPORTED_MODULE_2__/* .recoveryFilesOf */ .S0)(this.current);
+        return (0,_observed_host_js__WEBPACK_IMPORTED_MODULE_4__/* .recoveryFilesOf */ .S0)(this.current);
     }
     get isMember() {
         return this.member === 'voter' || this.isLearner;
@@ -33617,7 +33867,7 @@ class HostFacts {
     }
     get isApiReady() {
         const server = this.#state.observed.servers.get(this.name);
-        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(server.ready, false);
+        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(server.ready, false);
     }
     get #servesApi() {
         return this.#members.servesApi(this.name);
@@ -33668,7 +33918,7 @@ class HostFacts {
         return this.needsMemberRemoval || this.needsJoin;
     }
     get needsRejoin() {
-        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
+        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_7__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
             return false;
         const isJoining = this.isUp('server') && this.isLearner;
         return !this.isHealthyVoter && !isJoining;
@@ -33689,7 +33939,17 @@ class HostFacts {
         const role = this.desiredRole;
         if (role === 'nobody' || !this.isUp(role) || this.isTakenOut || this.needsManualRestart)
             return null;
-        return (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_3__/* .pendingActivation */ .C)(this.#state, role, this.current);
+        return this.leavesRolloutToUpgrade ? null : (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingActivation */ .C)(this.#state, role, this.current);
+    }
+    get leavesRolloutToUpgrade() {
+        const { desired, intent, observed } = this.#state;
+        if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode].run !== 'apply' || !(0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(desired.cluster))
+            return false;
+        const running = this.nodeVersion || (observed.isLive ? '' : (this.entry.before?.k3sVersion?.text ?? ''));
+        return ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(running, this.declaredVersion) &&
+            this.service(this.host.role)?.guarded !== false &&
+            !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(this.declaredVersion, this.#members.record?.haltedUpgrade) &&
+            !desired.cluster.hosts.some(({ hostsHeadscale }) => hostsHeadscale));
     }
     get reasonForSteps() {
         if (this.#state.intent.rollsBack?.includes(this.name))
@@ -33698,7 +33958,7 @@ class HostFacts {
             return 'The server rejoins with an empty datastore.';
         if (this.desiredRole === 'nobody')
             return 'The inventory no longer lists the host in this cluster.';
-        return `The inventory declares the host as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(this.desiredRole)}.`;
+        return `The inventory declares the host as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .withArticle */ .vJ)(this.desiredRole)}.`;
     }
     get drainAction() {
         const { intent } = this.#state;
@@ -33709,9 +33969,9 @@ class HostFacts {
         const isShortOfMemory = this.service('server')?.regradeLevel !== undefined;
         if (isShortOfMemory && this.needsMemberRemoval && !this.isTakenOut)
             action.takesCordon = true;
-        if ((0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(intent, 'cluster-dns'))
+        if ((0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .ignoresCheck */ .Y)(intent, 'cluster-dns'))
             action.keepsDns = true;
-        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_9__/* .DRAIN_CHECKS */ .r.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(intent, check));
+        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_13__/* .DRAIN_CHECKS */ .r.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .ignoresCheck */ .Y)(intent, check));
         if (overrides.length > 0)
             action.overrides = overrides;
         const isBeingPromoted = this.desiredRole === 'server' && this.node?.hasServerMetadata === false;
@@ -33738,7 +33998,7 @@ class HostFacts {
         return this.#state.observed.exitLines?.get(this.name) ?? null;
     }
     get wasStarted() {
-        return this.doneSteps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsService */ .xv);
+        return this.doneSteps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .startsService */ .xv);
     }
     get isDrained() {
         const { drain } = this.#state.intent;
@@ -33814,11 +34074,11 @@ function inferApiPort({ hosts, members, state: { desired, observed } }) {
 /* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65118);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
-/* harmony import */ var _dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37444);
-/* harmony import */ var _deferred_work_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32541);
-/* harmony import */ var _giving_up_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43474);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22872);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(46463);
+/* harmony import */ var _dead_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37444);
+/* harmony import */ var _deferred_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32541);
+/* harmony import */ var _giving_up_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(43474);
 
 
 
@@ -33846,8 +34106,8 @@ function findReason(facts, host) {
     if (host.isTakenOut && mayLeaveOffline(facts, host))
         return 'taken-out';
     if (host.observation?.kind === 'unreachable')
-        return (0,_giving_up_js__WEBPACK_IMPORTED_MODULE_5__/* .mayGiveUp */ ._t)(facts, host) ? 'lost' : 'unexplained';
-    if (host.desiredRole === 'server' && (0,_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeadVoter */ .nu)(facts, host))
+        return (0,_giving_up_js__WEBPACK_IMPORTED_MODULE_6__/* .mayGiveUp */ ._t)(facts, host) ? 'lost' : 'unexplained';
+    if (host.desiredRole === 'server' && (0,_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, host))
         return 'unexplained';
     return null;
 }
@@ -33911,7 +34171,7 @@ function mayRemoveWithoutContact(facts, host, isLost) {
     const { members } = facts;
     const isRespondingSqlite = members.isSqlite && members.isApiUp;
     const hasNoMember = host.member === 'none' || isRespondingSqlite;
-    if (host.node === null && host.cannotBeMember && (0,_giving_up_js__WEBPACK_IMPORTED_MODULE_5__/* .wasGivenUp */ .cc)(facts, host))
+    if (host.node === null && host.cannotBeMember && (0,_giving_up_js__WEBPACK_IMPORTED_MODULE_6__/* .wasGivenUp */ .cc)(facts, host))
         return true;
     if (!isLost)
         return hasNoMember && !host.node?.ready;
@@ -33937,27 +34197,27 @@ function mayDeferAgent(facts, host, isLost) {
 }
 function isServerGivenUpInThisRun({ state }, host, isLost) {
     const hasFailedStep = state.observed.stepFailures?.has(host.name) === true;
-    return (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .wasServer */ .tk)(host) && (isLost || hasFailedStep);
+    return (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .wasServer */ .tk)(host) && (isLost || hasFailedStep);
 }
 function wasLeftUnverified(facts, { name }) {
-    return (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts).unverified.includes(name);
+    return (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .storedWork */ .RD)(facts).unverified.includes(name);
 }
 function wasDemotionDeferredEarlier(facts, { name, node, entry }) {
     const isDemotedByThisEdit = entry.before?.role === 'server';
     if (!node?.hasServerMetadata || isDemotedByThisEdit)
         return false;
-    return (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts).deferred.includes(name);
+    return (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .storedWork */ .RD)(facts).deferred.includes(name);
 }
 function isOnlyCordoned(facts, host) {
     const { name, node } = host;
     if (!host.isCordonedByUs || facts.state.intent.host === name)
         return false;
-    const isRestarting = node?.beforeRestart !== undefined || (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
+    const isRestarting = node?.beforeRestart !== undefined || (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
     return (!isRestarting &&
         !host.wasStarted &&
         !host.getsNewRole &&
         !node?.hasServerMetadata &&
-        (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts).latest === null);
+        (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .storedWork */ .RD)(facts).latest === null);
 }
 function showsHalfDoneChange({ isCordonedByUs, node }) {
     if (isCordonedByUs)
@@ -33965,7 +34225,7 @@ function showsHalfDoneChange({ isCordonedByUs, node }) {
     return node?.hasServerMetadata === true && node.ready;
 }
 function isFaultForDriftCheck({ state }, host) {
-    return (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(state.intent) && host.answersSsh && !(0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .wasServer */ .tk)(host);
+    return (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .isDriftCheck */ .Ub)(state.intent) && host.answersSsh && !(0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .wasServer */ .tk)(host);
 }
 function mayFinishChangeLater(facts, host) {
     if (facts.state.intent.maintenance !== undefined &&
@@ -33975,7 +34235,7 @@ function mayFinishChangeLater(facts, host) {
         return false;
     if (isAddedAgent(host))
         return true;
-    const unfinishedRoleChangeCommit = (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts).latest;
+    const unfinishedRoleChangeCommit = (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .storedWork */ .RD)(facts).latest;
     return unfinishedRoleChangeCommit !== null;
 }
 function isListedWithoutMember({ members }, { isMember, host }) {
@@ -33994,7 +34254,7 @@ function hasInventoryProblem({ state }, host) {
 }
 function mayStayDown(facts, server) {
     const { host, node, entry } = server;
-    if (!(0,_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeadVoter */ .nu)(facts, server))
+    if (!(0,_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, server))
         return false;
     if (host.connectionProblem !== null || node?.ready)
         return false;
@@ -34003,7 +34263,7 @@ function mayStayDown(facts, server) {
     return isUnchanged && onlyAddsAgents(facts);
 }
 const onlyAddsAgents = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts, members, state, isAdopted }) => {
-    if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind !== 'apply' || !isAdopted || !members.hasQuorum)
+    if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(state).kind !== 'apply' || !isAdopted || !members.hasQuorum)
         return false;
     const keepsMembership = ({ desiredRole, member, isMember }) => desiredRole === 'server' ? member === 'voter' : !isMember;
     return hosts.some(isAddedAgent) && hosts.every(keepsMembership);
@@ -35114,10 +35374,14 @@ const compareClocks = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   N: () => (/* binding */ PRESSURES),
-/* harmony export */   O: () => (/* binding */ PLAIN_NODE)
+/* harmony export */   NZ: () => (/* binding */ PRESSURES),
+/* harmony export */   O2: () => (/* binding */ PLAIN_NODE),
+/* harmony export */   eI: () => (/* binding */ listTaints)
 /* harmony export */ });
 const PRESSURES = ['DiskPressure', 'MemoryPressure', 'PIDPressure'];
+function listTaints(node) {
+    return [...(node?.taints ?? []), ...(node?.otherTaints ?? [])];
+}
 const PLAIN_NODE = {
     ready: true,
     unschedulable: false,
@@ -35209,10 +35473,14 @@ function outage(why) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FB: () => (/* binding */ isAmong),
 /* harmony export */   MU: () => (/* binding */ NO_PENDING_WORK),
 /* harmony export */   WM: () => (/* binding */ isCommit),
-/* harmony export */   cq: () => (/* binding */ isSameWork)
+/* harmony export */   cq: () => (/* binding */ isSameWork),
+/* harmony export */   tH: () => (/* binding */ listReleases)
 /* harmony export */ });
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+
 const NO_PENDING_WORK = { commits: [], latest: null, unverified: [], deferred: [], removed: [] };
 function isSameWork(one, other) {
     const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
@@ -35220,6 +35488,12 @@ function isSameWork(one, other) {
 }
 function isCommit(value) {
     return typeof value === 'string' && /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(value);
+}
+function listReleases(target) {
+    return (target?.split(', ') ?? []).filter((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseK3sVersion */ .$t)(each) !== null);
+}
+function isAmong(version, target) {
+    return listReleases(target).some((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(each, version));
 }
 
 
@@ -35927,42 +36201,67 @@ class Placement {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E$: () => (/* binding */ listKeptOutByVoteOnly),
 /* harmony export */   Jx: () => (/* binding */ replaceablePods),
 /* harmony export */   PE: () => (/* binding */ describeUnschedulable),
+/* harmony export */   T7: () => (/* binding */ withoutVoteOnly),
 /* harmony export */   gJ: () => (/* binding */ UNSCHEDULABLE_FIX),
 /* harmony export */   l$: () => (/* binding */ describePlaceable),
 /* harmony export */   pb: () => (/* binding */ lastingPods)
 /* harmony export */ });
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
-/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38846);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19209);
+/* harmony import */ var _role_controller_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3086);
+/* harmony import */ var _node_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39316);
+/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38846);
+/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
+
+
+
 
 
 
 function describePlaceable(placeable) {
-    return 'uid' in placeable ? (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(placeable) : `those of the runner scale set ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(placeable)}`;
+    return 'uid' in placeable ? (0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)(placeable) : `those of the runner scale set ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)(placeable)}`;
 }
 function lastingPods({ pods }) {
-    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .hasRunnerOwner */ .QP)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isWorkflowPod */ .$E)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isJobPod */ .NH)(pod));
+    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .isActivePod */ .OV)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .hasRunnerOwner */ .QP)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .isWorkflowPod */ .$E)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .isJobPod */ .NH)(pod));
 }
 function replaceablePods({ pods, scaleSets }) {
-    const hasScaleSet = ({ namespace, controller }) => controller?.kind === 'EphemeralRunner' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(scaleSets, []).some((set) => set.namespace === namespace);
-    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod) && pod.controller !== null && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isWorkflowPod */ .$E)(pod) && !hasScaleSet(pod));
+    const hasScaleSet = ({ namespace, controller }) => controller?.kind === 'EphemeralRunner' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(scaleSets, []).some((set) => set.namespace === namespace);
+    return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(pods, []).filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .isActivePod */ .OV)(pod) && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .isEvictable */ .ex)(pod) && pod.controller !== null && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .isWorkflowPod */ .$E)(pod) && !hasScaleSet(pod));
 }
 const UNSCHEDULABLE_FIX = 'Add the toleration, label or capacity that is missing.';
+function withoutVoteOnly(workloads) {
+    if (workloads.nodes.kind === 'unknown')
+        return workloads;
+    const lifts = workloads.nodes.value.map(({ name }) => ({ node: name, add: [], remove: [_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .VOTE_ONLY */ .mQ] }));
+    return { ...workloads, nodes: (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .known */ .eO)((0,_node_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .applyChanges */ .YF)(workloads.nodes.value, lifts)) };
+}
+function placeOnAllNodes(workloads) {
+    const nodes = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(workloads.nodes, []).map(_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .asReadyAndUncordoned */ .uF);
+    return new _scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .Placement */ .W(nodes, lastingPods(workloads), (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(workloads.volumes, []));
+}
+function listKeptOutByVoteOnly(workloads) {
+    const [now, later] = [placeOnAllNodes(workloads), placeOnAllNodes(withoutVoteOnly(workloads))];
+    const waiting = [...replaceablePods(workloads).filter((pod) => pod.node === ''), ...(0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(workloads.scaleSets, [])];
+    return waiting.filter((each) => !now.admits(each) && later.admits(each));
+}
 function describeUnschedulable(workloads) {
-    const { nodes, volumes, scaleSets } = workloads;
+    const { nodes, scaleSets } = workloads;
     if (nodes.kind === 'unknown')
         return null;
-    const placement = new _scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .Placement */ .W(nodes.value.map(_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .asReadyAndUncordoned */ .uF), lastingPods(workloads), (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(volumes, []));
+    const placement = placeOnAllNodes(workloads);
     const unscheduled = replaceablePods(workloads).filter((pod) => pod.node === '' && !placement.admits(pod));
-    const scaleSetsWithoutNode = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(scaleSets, []).filter((set) => !placement.admits(set));
+    const scaleSetsWithoutNode = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(scaleSets, []).filter((set) => !placement.admits(set));
     const descriptions = [...unscheduled, ...scaleSetsWithoutNode].map((each) => `${describePlaceable(each)} (${placement.explain(each)})`);
     if (descriptions.length === 0)
         return null;
     const isStateful = unscheduled.some(({ controller }) => controller?.kind === 'StatefulSet');
     const hint = isStateful ? ' After editing a StatefulSet, delete its Pending pod.' : '';
-    return `No node can run these pods: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .listObjects */ .L)(descriptions)}. ${UNSCHEDULABLE_FIX}${hint}`;
+    const isTemporary = listKeptOutByVoteOnly(workloads).length === descriptions.length;
+    const fix = isTemporary ? `Wait until that taint is lifted, or ${_role_controller_js__WEBPACK_IMPORTED_MODULE_1__/* .END_VOTE_ONLY */ .SB}.` : UNSCHEDULABLE_FIX + hint;
+    return `No node can run these pods: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(descriptions)}. ${fix}`;
 }
 
 
@@ -36101,6 +36400,37 @@ function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
 
 /***/ }),
 
+/***/ 97133:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   J: () => (/* binding */ listTaintsBefore),
+/* harmony export */   w: () => (/* binding */ listGainedTaints)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
+/* harmony import */ var _observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55532);
+/* harmony import */ var _role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56120);
+/* harmony import */ var _maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+
+
+
+
+const LAGGING = ['unschedulable', 'not-ready', 'unreachable'].map((name) => `node.kubernetes.io/${name}`);
+function listTaintsBefore(facts, host) {
+    return (0,_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).taints ?? (0,_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(host.node);
+}
+function listGainedTaints(before, taints) {
+    return taints.filter((taint) => {
+        const { key, effect } = (0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .parseTaint */ .kR)(taint);
+        if (effect === 'PreferNoSchedule' || LAGGING.includes(key))
+            return false;
+        return taint === _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .VOTE_ONLY */ .mQ || !(0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .includesTaint */ .yU)(before, taint);
+    });
+}
+
+
+/***/ }),
+
 /***/ 22872:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -36112,20 +36442,22 @@ function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
 /* harmony export */   wI: () => (/* binding */ ownMaintenance),
 /* harmony export */   xH: () => (/* binding */ hasActiveGuards)
 /* harmony export */ });
-/* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66619);
+/* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66619);
+/* harmony import */ var _observed_cluster_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55532);
+
 
 function currentMaintenance({ members, state }) {
     const record = members.record?.maintenance ?? null;
     const request = state.intent.maintenance;
     if (record === null || request === undefined)
         return record;
-    const addsOption = (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRecordOf */ .v)(record, request) && record.usesCommand && request.allowsUnchanged;
+    const addsOption = (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_1__/* .isRecordOf */ .v)(record, request) && record.usesCommand && request.allowsUnchanged;
     return addsOption ? { ...record, allowsUnchanged: true } : record;
 }
 function ownMaintenance(facts) {
     const record = currentMaintenance(facts);
     const request = facts.state.intent.maintenance;
-    return record && request && (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRecordOf */ .v)(record, request) ? record : null;
+    return record && request && (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_1__/* .isRecordOf */ .v)(record, request) ? record : null;
 }
 function openDeadline(facts) {
     const { active, usesCommand } = currentMaintenance(facts) ?? {};
@@ -36156,7 +36488,7 @@ function stateBeforeRestart(facts, host) {
     return { ...found, ...earlier, hasRestarted: true, ...newAttempt };
 }
 function nodeBeforeRestart({ node }) {
-    return node?.beforeRestart ?? { version: node?.version ?? undefined, address: node?.address };
+    return (node?.beforeRestart ?? { version: node?.version ?? undefined, address: node?.address, taints: (0,_observed_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .listTaints */ .eI)(node) });
 }
 
 
@@ -36350,6 +36682,32 @@ function includesTaint(taints, taint) {
 function splitTaints(all) {
     const { role, other } = Object.groupBy(all, (taint) => (hasRoleKey(taint) ? 'role' : 'other'));
     return { taints: role, otherTaints: other };
+}
+
+
+/***/ }),
+
+/***/ 3086:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   SB: () => (/* binding */ END_VOTE_ONLY),
+/* harmony export */   X4: () => (/* binding */ describeSwap),
+/* harmony export */   ww: () => (/* binding */ THE_ROLE_CONTROLLER)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19692);
+
+
+const THE_ROLE_CONTROLLER = 'the role controller of exadev.github_runner';
+const END_VOTE_ONLY = 'set github_runner_arc_role_controller_vote_only: false and deploy that with the playbook arc.yml';
+function describeSwap(isStalled) {
+    const { name, program } = _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_;
+    const kubectl = (...words) => (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteWords */ .AD)('kubectl', '-n', _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .PLATFORM_NAMESPACE */ .Gf, ...words);
+    const next = isStalled
+        ? `The controller has stopped working, and finishes or undoes the swap once it runs again. To see why it has stopped, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
+        : `Let the controller finish or undo it. To see what it waits for, run ${kubectl('exec', `deploy/${name}`, '--', program, 'status')}.`;
+    return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next}`;
 }
 
 
@@ -36652,7 +37010,6 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   CJ: () => (/* binding */ runsHaltedRelease),
 /* harmony export */   Ch: () => (/* binding */ isOperatorsUpgrade),
 /* harmony export */   Do: () => (/* binding */ isLaterPatchDeclared),
-/* harmony export */   FB: () => (/* binding */ isAmong),
 /* harmony export */   FO: () => (/* binding */ targetVersionOf),
 /* harmony export */   FX: () => (/* binding */ describeTurn),
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
@@ -36668,17 +37025,18 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
 /* harmony export */   mq: () => (/* binding */ continuesOnApply),
-/* harmony export */   tH: () => (/* binding */ listReleases),
 /* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zg: () => (/* binding */ findOnlyServer),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(94834);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(94834);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
 /* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8345);
-/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53208);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
+
 
 
 
@@ -36689,31 +37047,31 @@ function upgradesOnApply({ state }) {
     return state.desired.cluster.settings?.upgradesOnApply === true;
 }
 function hasUnfinishedUpgrade(facts) {
-    return ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.target ?? null) !== null;
+    return ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target ?? null) !== null;
 }
 function targetVersionOf(host) {
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.declaredVersion)?.text ?? '';
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.declaredVersion)?.text ?? '';
 }
 function runsVersion(host, version = targetVersionOf(host)) {
-    const areExact = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(version) !== null && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.nodeVersion) !== null;
-    return areExact && !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(version, host.nodeVersion);
+    const areExact = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(version) !== null && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.nodeVersion) !== null;
+    return areExact && !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(version, host.nodeVersion);
 }
 function runsOlderVersion(host) {
-    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(host.nodeVersion, host.declaredVersion);
+    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(host.nodeVersion, host.declaredVersion);
 }
 function runsNewerVersion(host) {
-    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(host.declaredVersion, host.nodeVersion);
+    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(host.declaredVersion, host.nodeVersion);
 }
 function findOnlyServer(facts) {
     const [server, ...others] = facts.state.desired.cluster.hosts.filter(({ role }) => role === 'server');
     return others.length === 0 ? facts.host(server?.name ?? '') : undefined;
 }
 function exitsOnOtherRelease({ current }, release) {
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(current?.installedRelease ?? release, release);
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(current?.installedRelease ?? release, release);
 }
 function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }) {
     const installed = current?.installedRelease ?? '';
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(installed, declaredVersion) && (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(declaredVersion, installed, !isOnSqlite);
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(installed, declaredVersion) && (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(declaredVersion, installed, !isOnSqlite);
 }
 function findManualUpgrade({ hosts }) {
     return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));
@@ -36721,28 +37079,22 @@ function findManualUpgrade({ hosts }) {
 function formatTarget(hosts) {
     return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');
 }
-function listReleases(target) {
-    return (target?.split(', ') ?? []).filter((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(each) !== null);
-}
-function isAmong(version, target) {
-    return listReleases(target).some((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(each, version));
-}
 function formatHalted(facts, failed = null, resumed = null) {
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
-    const earlier = listReleases(facts.members.record?.haltedUpgrade).filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(each, oldest) && !isAmong(each, failed));
-    return [...earlier, ...listReleases(failed)].filter((each) => !isAmong(each, resumed)).join(', ') || null;
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
+    const earlier = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade).filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(each, oldest) && !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(each, failed));
+    return [...earlier, ...(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(failed)].filter((each) => !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(each, resumed)).join(', ') || null;
 }
 function hasUpgradeFailed(facts) {
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return false;
-    const isTargetHalted = record.target.split(', ').every((each) => isAmong(each, facts.members.record?.haltedUpgrade));
+    const isTargetHalted = record.target.split(', ').every((each) => (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(each, facts.members.record?.haltedUpgrade));
     return record.active !== null || isTargetHalted || findFailedNode(facts) !== undefined;
 }
 function isHalted(facts, version) {
-    if (isAmong(version, facts.members.record?.haltedUpgrade))
+    if ((0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(version, facts.members.record?.haltedUpgrade))
         return true;
-    return isAmong(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
+    return (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
 }
 function runsHaltedRelease(facts, hosts) {
     return hosts.every((host) => isHalted(facts, host.nodeVersion));
@@ -36751,19 +37103,19 @@ function listHaltedHosts(facts) {
     return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.declaredVersion));
 }
 function listTriedReleases(facts, host) {
-    const own = listReleases(host.node?.beforeRestart?.target);
+    const own = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(host.node?.beforeRestart?.target);
     if (findFailedNode(facts) === host)
-        return [...listReleases((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.target), ...own];
-    const halted = listReleases(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
-    return [...halted.filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(each, host.nodeVersion)), ...own];
+        return [...(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target), ...own];
+    const halted = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
+    return [...halted.filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(each, host.nodeVersion)), ...own];
 }
 function findUnstartedRelease(facts, host) {
     if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping)
         return null;
-    if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
+    if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
         return null;
     const installed = listTriedReleases(facts, host).filter((each) => !exitsOnOtherRelease(host, each));
-    return installed.findLast((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(each, host.nodeVersion)) ?? null;
+    return installed.findLast((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(each, host.nodeVersion)) ?? null;
 }
 function isDown({ state }, host) {
     if (host.current === null || host.unknownState !== null)
@@ -36779,8 +37131,8 @@ function isOperatorsUpgrade({ state }) {
         return false;
     return request?.host === null && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
 }
-const findFailedNode = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((facts) => {
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
+const findFailedNode = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)((facts) => {
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return undefined;
     if (record.active !== null)
@@ -36788,18 +37140,18 @@ const findFailedNode = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* 
     return record.finished
         .flatMap((name) => facts.host(name) ?? [])
         .filter((host) => host.current !== null && !host.isTakenOut && !(0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host))
-        .find((host) => !host.isInService || !isAmong(host.nodeVersion, record.target));
+        .find((host) => !host.isInService || !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(host.nodeVersion, record.target));
 });
 function findNodeAwaitingWorkloads(facts) {
-    const host = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
+    const host = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
     return host && (host.isInService || (0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host)) ? host : undefined;
 }
 function continuesOnApply(facts) {
-    const { host, usesCommand } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts) ?? {};
+    const { host, usesCommand } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts) ?? {};
     return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
 }
 function describeTurn(facts, host) {
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .ownMaintenance */ .wI)(facts);
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .ownMaintenance */ .wI)(facts);
     if (record === null)
         return null;
     const [finished, pending] = [new Set(record.finished), new Set(record.target === null ? [] : record.pending)];
@@ -36809,7 +37161,7 @@ function describeTurn(facts, host) {
     return {
         finished: listNodes(({ name }) => finished.has(name)),
         unrepaired: listNodes((each) => isLater(each) && !each.isTakenOut && isGivenUp(each)),
-        hasNewRelease: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion),
+        hasNewRelease: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion),
     };
 }
 
@@ -36826,9 +37178,9 @@ function describeTurn(facts, host) {
 /* harmony export */ });
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
-/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
-/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(92336);
-/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
+/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(92336);
+/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
 
 
 
@@ -36840,9 +37192,9 @@ function recordedWayBack(facts) {
     return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
 }
 function readEarlierFormat(facts) {
-    const { snapshot = null, active, pending = [] } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts) ?? {};
+    const { snapshot = null, active, pending = [] } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts) ?? {};
     const unfinished = active?.version ?? facts.host(pending[0] ?? '')?.node?.version ?? '';
-    return { release: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)([...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts).values(), unfinished]), backup: snapshot, savedAt: null };
+    return { release: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)([...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values(), unfinished]), backup: snapshot, savedAt: null };
 }
 function nextWayBack(facts) {
     const [release, recorded] = [findVerifiedRelease(facts), recordedWayBack(facts)];
@@ -36852,17 +37204,17 @@ function nextWayBack(facts) {
 function canGoBackFromNow(facts) {
     const release = findVerifiedRelease(facts);
     const failed = findFailedServer(facts);
-    const opened = [...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts).values(), ...(failed ? (0,_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listTriedReleases */ .JG)(facts, failed) : [])];
+    const opened = [...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values(), ...(failed ? (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, failed) : [])];
     return opened.every((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(release, each) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(each, release, !facts.members.isSqlite));
 }
 function findVerifiedRelease(facts) {
-    const versions = (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts);
+    const versions = (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts);
     const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(versions.values());
-    const awaitsFix = (0,_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, oldest) && (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.pending.some((name) => versions.has(name));
+    const awaitsFix = (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, oldest) && (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts)?.pending.some((name) => versions.has(name));
     return awaitsFix || findFailedServer(facts) !== undefined ? recordedWayBack(facts).release : oldest;
 }
 function findFailedServer(facts) {
-    const failed = (0,_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts);
     return failed?.isMember || failed?.isOnSqlite ? failed : undefined;
 }
 
@@ -37355,7 +37707,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 26141:
+/***/ 59406:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -37555,6 +37907,8 @@ function listContainers({ containers }) {
 
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection.js
+var collection = __webpack_require__(23658);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
 var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/state/volumes.js
@@ -37564,7 +37918,7 @@ var volumes = __webpack_require__(13890);
 
 
 
-const COLLECTION_VOLUMES = { roles: 'fleet-role', entrypoint: 'node-files' };
+
 const MOUNT_FIX = `Mount ./${HOST_DIRECTORY} or one plain named volume there, in both services. If your playbook wrote this layout, update fleet-role.`;
 function locateRoleDirectory(layout) {
     const mounts = layout.definitions
@@ -37600,11 +37954,11 @@ function isSupported(layout, { type, source = '', target, volume }) {
     return !nameOf(layout, source).includes('$') && driver === 'local' && driver_opts === undefined;
 }
 function hasCollectionVolumes({ belongsToCollection, declaredVolumes }) {
-    return belongsToCollection && COLLECTION_VOLUMES.entrypoint in declaredVolumes;
+    return belongsToCollection && collection/* COLLECTION_VOLUMES */.np.entrypoint in declaredVolumes;
 }
 function findSuitableVolume(layout) {
     if (hasCollectionVolumes(layout))
-        return COLLECTION_VOLUMES.roles;
+        return collection/* COLLECTION_VOLUMES */.np.roles;
     const mounted = listContainers(layout).map((each) => roleMountOf(each)?.Name);
     return [...layout.volumes].find(([, name]) => mounted.includes(name))?.[0];
 }
@@ -44049,12 +44403,13 @@ function parseBeforeRestart(text) {
     if (text === null)
         return undefined;
     try {
-        const { version, target, address, reachesKubelet } = JSON.parse(text);
+        const { version, target, address, reachesKubelet, taints } = JSON.parse(text);
         return {
             version: asSafeWord(version),
             target: asSafeWord(target),
             address: asSafeWord(address),
             reachesKubelet: reachesKubelet === true,
+            taints: Array.isArray(taints) ? taints.map(String) : undefined,
         };
     }
     catch {
@@ -44105,6 +44460,42 @@ function syncLabels(servers, node, { add, remove }) {
     const deletions = remove.map((label) => [(0,node_flags/* parseLabel */.Q_)(label)[0], null]);
     const labels = Object.fromEntries([...deletions, ...add.map(node_flags/* parseLabel */.Q_)]);
     return patchNode(servers, node, { metadata: { labels } });
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/nodes/taints.js
+
+
+
+
+
+const TAINTS = '.spec.taints';
+const FIELDS = { version: '.metadata.resourceVersion', taints: TAINTS };
+const PATCH_ATTEMPTS = 5;
+function parseTaints(text) {
+    try {
+        const taints = JSON.parse(text || '[]');
+        return Array.isArray(taints) ? taints : null;
+    }
+    catch {
+        return null;
+    }
+}
+async function syncTaints(servers, node, { add, remove }) {
+    const request = (0,query/* query */.P)((0,table/* selectNode */.XL)(node), FIELDS, (cells) => cells);
+    for (let attempt = 1;; attempt += 1) {
+        const rows = await (0,query/* runQuery */.GB)(servers, request);
+        if (rows.kind === 'unknown')
+            return (0,step_result/* failed */.g)(`The taints of ${node} could not be read: ${rows.why}.`);
+        const [row] = rows.value;
+        const current = parseTaints(row?.taints);
+        if (row === undefined || current === null)
+            return (0,step_result/* failed */.g)(`The API did not return the Node ${node}. Run this again.`);
+        const kept = current.filter((taint) => !(0,taints/* includesTaint */.yU)([...add, ...remove], (0,taints/* formatTaint */.eh)(taint)));
+        const patch = { metadata: { resourceVersion: row.version }, spec: { taints: [...kept, ...add.map(taints/* parseTaint */.kR)] } };
+        const result = await servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(['node', node], patch));
+        if (result.ok || attempt === PATCH_ATTEMPTS || !result.reason.includes('(Conflict)'))
+            return result;
+    }
 }
 
 // EXTERNAL MODULE: ./lib/core/state/pods/dns.js
@@ -44451,8 +44842,10 @@ function relabel(servers, pod, labels) {
 
 
 
+
+
 const TAKEOVER_MANAGER = `${FIELD_MANAGER}-takeover`;
-const FIELDS = {
+const cordon_FIELDS = {
     name: '.metadata.name',
     labels: '.metadata.labels',
     ready: READY_FIELD,
@@ -44460,9 +44853,10 @@ const FIELDS = {
     run: `.metadata.annotations.${CORDON}`,
     takenOut: `.metadata.annotations.${TAKEN_OUT}`,
     managers: '.metadata.managedFields',
+    taints: TAINTS,
 };
 function nodeQuery(node) {
-    return (0,query/* query */.P)((0,table/* selectNode */.XL)(node), FIELDS, (cells) => {
+    return (0,query/* query */.P)((0,table/* selectNode */.XL)(node), cordon_FIELDS, (cells) => {
         const isAnnotated = cells.run !== '';
         const managers = (0,query/* json */.Pq)(cells.managers, []);
         const isCordoned = cells.unschedulable === 'true';
@@ -44474,6 +44868,7 @@ function nodeQuery(node) {
             isAnnotated,
             takenOut: mark && { ...mark, keepsCordon: mark.keepsCordon || isAnnotationStale(managers, TAKEN_OUT) },
             isServer: (0,node_changes/* hasServerLabel */.o6)((0,query/* json */.Pq)(cells.labels, {})),
+            taints: (parseTaints(cells.taints) ?? []).map(taints/* formatTaint */.eh),
         };
     });
 }
@@ -44994,6 +45389,8 @@ async function drain(servers, node, mode, options) {
     else if (mode.takesCordon && state.cordon === 'foreign')
         result = await adoptCordon(servers, node, options.run);
     const { deletedPods } = nodeDrain;
+    if (state.taints.length > 0)
+        result = { ...result, taints: state.taints };
     return deletedPods.length === 0 ? result : { ...result, deletedPods };
 }
 async function undoDrain(servers, node, before, reason, options) {
@@ -45385,42 +45782,6 @@ function passwordVerifier(encodedHash) {
     };
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/nodes/taints.js
-
-
-
-
-
-const TAINTS = '.spec.taints';
-const taints_FIELDS = { version: '.metadata.resourceVersion', taints: TAINTS };
-const PATCH_ATTEMPTS = 5;
-function parseTaints(text) {
-    try {
-        const taints = JSON.parse(text || '[]');
-        return Array.isArray(taints) ? taints : null;
-    }
-    catch {
-        return null;
-    }
-}
-async function syncTaints(servers, node, { add, remove }) {
-    const request = (0,query/* query */.P)((0,table/* selectNode */.XL)(node), taints_FIELDS, (cells) => cells);
-    for (let attempt = 1;; attempt += 1) {
-        const rows = await (0,query/* runQuery */.GB)(servers, request);
-        if (rows.kind === 'unknown')
-            return (0,step_result/* failed */.g)(`The taints of ${node} could not be read: ${rows.why}.`);
-        const [row] = rows.value;
-        const current = parseTaints(row?.taints);
-        if (row === undefined || current === null)
-            return (0,step_result/* failed */.g)(`The API did not return the Node ${node}. Run this again.`);
-        const kept = current.filter((taint) => !(0,taints/* includesTaint */.yU)([...add, ...remove], (0,taints/* formatTaint */.eh)(taint)));
-        const patch = { metadata: { resourceVersion: row.version }, spec: { taints: [...kept, ...add.map(taints/* parseTaint */.kR)] } };
-        const result = await servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(['node', node], patch));
-        if (result.ok || attempt === PATCH_ATTEMPTS || !result.reason.includes('(Conflict)'))
-            return result;
-    }
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/nodes/node-table.js
 
 
@@ -45431,13 +45792,13 @@ async function syncTaints(servers, node, { add, remove }) {
 
 
 
+
 const label = (name) => `.metadata.labels.${name.replaceAll('.', '\\.')}`;
-const annotation = (name) => `.metadata.annotations.${name.replaceAll('.', '\\.')}`;
 const condition = (type, field = 'status') => `.status.conditions[?(@.type=="${type}")].${field}`;
-const SERVER_FIELDS = [...node_changes/* SERVER_LABELS */.mG.map(label), ...SERVER_ANNOTATIONS.map(annotation)];
+const SERVER_FIELDS = [...node_changes/* SERVER_LABELS */.mG.map(label), ...SERVER_ANNOTATIONS.map(table/* annotationField */.MX)];
 const ADDRESSES = '.status.addresses[*].address';
 const INTERNAL_IPS = '.status.addresses[?(@.type=="InternalIP")].address';
-const [NODE_ARGS, NODE_ENV] = [annotation('k3s.io/node-args'), annotation('k3s.io/node-env')];
+const [NODE_ARGS, NODE_ENV] = [(0,table/* annotationField */.MX)('k3s.io/node-args'), (0,table/* annotationField */.MX)('k3s.io/node-env')];
 const NODE_FIELDS = [
     '.metadata.name',
     '.spec.unschedulable',
@@ -45445,14 +45806,14 @@ const NODE_FIELDS = [
     condition('Ready'),
     condition('Ready', 'lastTransitionTime'),
     condition('EtcdIsVoter'),
-    ...cluster/* PRESSURES */.N.map((type) => condition(type)),
-    annotation(CORDON),
+    ...cluster/* PRESSURES */.NZ.map((type) => condition(type)),
+    (0,table/* annotationField */.MX)(CORDON),
     TAINTS,
     ADDRESSES,
     INTERNAL_IPS,
-    annotation(BASELINE),
-    annotation(BEFORE_RESTART),
-    annotation(TAKEN_OUT),
+    (0,table/* annotationField */.MX)(BASELINE),
+    (0,table/* annotationField */.MX)(BEFORE_RESTART),
+    (0,table/* annotationField */.MX)(TAKEN_OUT),
     NODE_ARGS,
     NODE_ENV,
     ...SERVER_FIELDS,
@@ -45461,7 +45822,7 @@ function parseNodeRow(row, passwordHashes) {
     const text = (field) => row.get(field) || null;
     const isVoter = text(condition('EtcdIsVoter'));
     const ready = text(condition('Ready')) === 'True';
-    const pressures = cluster/* PRESSURES */.N.filter((type) => text(condition(type)) === 'True');
+    const pressures = cluster/* PRESSURES */.NZ.filter((type) => text(condition(type)) === 'True');
     const node = {
         pressures: pressures.length === 0 ? undefined : pressures,
         ...(0,taints/* splitTaints */.qz)((parseTaints(row.get(TAINTS)) ?? []).map(taints/* formatTaint */.eh)),
@@ -45471,17 +45832,17 @@ function parseNodeRow(row, passwordHashes) {
         ready,
         notReadySince: ready ? undefined : (text(condition('Ready', 'lastTransitionTime')) ?? undefined),
         unschedulable: text('.spec.unschedulable') === 'true',
-        cordonedBy: text(annotation(CORDON)),
+        cordonedBy: text((0,table/* annotationField */.MX)(CORDON)),
         isVoter: isVoter === null ? null : isVoter === 'True',
-        removalRequested: text(annotation(REMOVAL_REQUEST))?.toLowerCase() === 'true',
-        previouslyRemoved: text(annotation(LAST_REMOVED_MEMBER)) !== null,
+        removalRequested: text((0,table/* annotationField */.MX)(REMOVAL_REQUEST))?.toLowerCase() === 'true',
+        previouslyRemoved: text((0,table/* annotationField */.MX)(LAST_REMOVED_MEMBER)) !== null,
         hasServerMetadata: SERVER_FIELDS.some((field) => text(field) !== null),
-        member: (text(label(node_changes/* ETCD_LABEL */.yr)) && text(annotation(MEMBER_NAME))) ?? undefined,
+        member: (text(label(node_changes/* ETCD_LABEL */.yr)) && text((0,table/* annotationField */.MX)(MEMBER_NAME))) ?? undefined,
         addresses: text(ADDRESSES)?.split(' '),
         address: text(INTERNAL_IPS)?.split(' ')[0],
-        hasBaseline: text(annotation(BASELINE)) !== null || undefined,
-        beforeRestart: parseBeforeRestart(text(annotation(BEFORE_RESTART))),
-        takenOut: parseTakenOut(text(annotation(TAKEN_OUT))),
+        hasBaseline: text((0,table/* annotationField */.MX)(BASELINE)) !== null || undefined,
+        beforeRestart: parseBeforeRestart(text((0,table/* annotationField */.MX)(BEFORE_RESTART))),
+        takenOut: parseTakenOut(text((0,table/* annotationField */.MX)(TAKEN_OUT))),
         vpn: findVpnSettings(`${text(NODE_ARGS)} ${text(NODE_ENV)}`),
         version: text('.status.nodeInfo.kubeletVersion'),
     };
@@ -46265,7 +46626,35 @@ async function readUpgrades(kubectl) {
     }
 }
 
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/role-controller.js
+
+
+
+
+
+const STATUS_AND_DEPLOYMENT = (0,query/* query */.P)([
+    `configmaps/${collection/* ROLE_CONTROLLER */.A_.status}`,
+    `deployments.apps/${collection/* ROLE_CONTROLLER */.A_.name}`,
+    `--namespace=${collection/* PLATFORM_NAMESPACE */.Gf}`,
+    '--ignore-not-found',
+], {
+    name: '.metadata.name',
+    status: '.data.status\\.json',
+    voteOnly: `.spec.template.spec.containers[*].env[?(@.name=="${collection/* ROLE_CONTROLLER */.A_.voteOnlyVariable}")].value`,
+}, (cells) => cells);
+async function readRoleController(servers) {
+    const rows = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, STATUS_AND_DEPLOYMENT), []);
+    const status = rows.find((row) => row.status !== '')?.status;
+    return status === undefined ? null : { status, setsVoteOnly: rows.every(({ voteOnly }) => voteOnly !== 'false') };
+}
+async function markPlannedRestart(servers, node, options) {
+    const time = new Date(options.clock()).toISOString().replace(/\.\d+/, '');
+    await (0,api_outage/* despiteOutage */.E1)(options, () => annotateNode(servers, node, { [collection/* RESTARTED */.J_]: time }));
+}
+
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/cluster.js
+
+
 
 
 
@@ -46290,9 +46679,13 @@ function createClusterApi(connect, options) {
     return {
         observe: (server, topics) => observeServer(kubectlOf(server), topics),
         snapshot: (server, node, keepsAll) => saveSnapshot(kubectlOf(server), node, options.stepTimeoutSeconds, keepsAll),
-        executeStep(through, step, node, voters) {
+        async executeStep(through, step, node, voters) {
             const servers = { through: through.map(kubectlOf), voters: voters.map(kubectlOf) };
-            return executeStep({ ...servers, step, node, watch: watches.takeFor(step), lockLoss: lockLoss.signal }, stepOptions);
+            const context = { ...servers, step, node, watch: watches.takeFor(step), lockLoss: lockLoss.signal };
+            const result = await executeStep(context, stepOptions);
+            if (step.marksRestart && node !== null)
+                await markPlannedRestart(serversOf(through), node, options);
+            return result;
         },
         beginWatch: (through, host, node, voters) => watches.begin(host, serversOf(through), node, voters.map(kubectlOf)),
         record: (through, isManaged, pending) => record(serversOf(through), isManaged, options, pending),
@@ -46311,17 +46704,18 @@ function createClusterApi(connect, options) {
                 lock = acquired.lock;
             return acquired;
         },
-        lockState: (through) => (0,cluster_lock/* readLockState */.T8)(serversOf(through)),
+        lockState: (through) => (0,cluster_lock/* readLockState */.T8)(serversOf(through), options.clock()),
         probe: (through, addresses) => probeCluster(serversOf(through), addresses),
         verifyCertificateName: (server, name) => verifyCertificateName(kubectlOf(server), name),
         ownNodes: (through) => findOwnNodes(serversOf(through), options.runner),
-        observeWorkloads: (through) => observeWorkloads(serversOf(through), options.runnerSelector),
-        async publishedFitness(through) {
-            const status = ['configmap', 'fleet-role-status', '--namespace=github-runner-platform', '--ignore-not-found'];
-            const call = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };
-            const [result] = await serversOf(through).run([call]);
-            return result?.kind === 'ok' && result.text.trim() !== '' ? result.text : null;
+        async observeWorkloads(through) {
+            const [workloads, roleController] = await Promise.all([
+                observeWorkloads(serversOf(through), options.runnerSelector),
+                through.some(collection_override/* takesPartInController */.hU) ? readRoleController(serversOf(through)) : null,
+            ]);
+            return roleController?.setsVoteOnly ? { ...workloads, voteOnlyStatus: roleController.status } : workloads;
         },
+        publishedFitness: async (through) => (await readRoleController(serversOf(through)))?.status ?? null,
     };
 }
 
@@ -47624,7 +48018,7 @@ function findCommonBase(clusters) {
 
 /***/ }),
 
-/***/ 93506:
+/***/ 56584:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -47753,8 +48147,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 124 modules
-var clients = __webpack_require__(26141);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 125 modules
+var clients = __webpack_require__(59406);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -48008,8 +48402,8 @@ function refuseRemainingSteps(steps) {
     return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }
 
-// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 15 modules
-var run_checks = __webpack_require__(95866);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 16 modules
+var run_checks = __webpack_require__(83761);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-lock.js
@@ -48880,6 +49274,7 @@ function createRun(first, options, onStep) {
         preflight,
         notes: [],
         backups: [],
+        taintsAtDrain: new Map(),
         postponements: new Map(),
     };
 }
@@ -48891,6 +49286,7 @@ function createStepContext(run, observations) {
         observations,
         notes: run.notes,
         backups: run.backups,
+        taintsAtDrain: run.taintsAtDrain,
         verifyLock: (expectsOutage) => run.lock.verifyOrAbort(undefined, { expectsOutage }),
         hasSlept: () => run.observer.hasSlept,
         signal: run.options.signal,
@@ -48928,6 +49324,8 @@ var pending_work = __webpack_require__(37025);
 var beginning = __webpack_require__(6948);
 // EXTERNAL MODULE: ./lib/engine/reconcile/clients.js
 var reconcile_clients = __webpack_require__(25417);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
+var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/messages/manual.js
 var manual = __webpack_require__(24604);
 // EXTERNAL MODULE: ./lib/core/state/observed/host.js
@@ -49242,6 +49640,7 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
+
 async function executeStep(step, context) {
     const host = context.facts.host(step.host);
     if (host === undefined)
@@ -49365,16 +49764,24 @@ async function executeThroughApi(step, host, context) {
         await clients.hosts.observe(host.host);
     const through = apiServersFor(facts, step.host);
     const watched = watchedServers(facts, step).map((server) => server.host);
-    const turn = step.action === 'await-workloads' && (0,progress/* describeTurn */.FX)(facts, host);
-    const result = await clients.cluster.executeStep(through, turn ? { ...step, turn } : step, host.host.nodeName, watched);
+    const result = await clients.cluster.executeStep(through, inContext(step, facts, host), host.host.nodeName, watched);
     if (step.action === 'drain')
         context.notes.push(...describePods(step, result));
+    if (result.taints && !context.taintsAtDrain.has(step.host))
+        context.taintsAtDrain.set(step.host, result.taints);
     if (result.ok || !result.hasTimedOut)
         return result;
     if (step.action === 'await-workloads')
         return reportUnreadyWorkloads(step, result.reason, context);
     const cause = await findCauseOfTimeout(step, context);
     return (0,step_result/* failed */.g)(`${result.reason} ${cause}`);
+}
+function inContext(step, facts, host) {
+    if (step.action !== 'await-workloads' && step.action !== 'take-out')
+        return step;
+    const marked = host.isMember && (0,collection_override/* takesPartInController */.hU)(host.host) ? { ...step, marksRestart: true } : step;
+    const turn = (0,progress/* describeTurn */.FX)(facts, host);
+    return turn && marked.action === 'await-workloads' ? { ...marked, turn } : marked;
 }
 function describePods({ host, ifLeft }, result) {
     const notes = [];
@@ -49979,8 +50386,12 @@ function failedMigrationNotes(end, steps) {
     return [{ code: 'unfinished-migration', message, hosts: [host], remedy: operations_remedy/* MANUAL */.vE }];
 }
 
+// EXTERNAL MODULE: ./lib/core/plan/notes/taints.js
+var taints = __webpack_require__(38040);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(63518);
+// EXTERNAL MODULE: ./lib/core/state/restart/gained-taints.js
+var gained_taints = __webpack_require__(97133);
 // EXTERNAL MODULE: ./lib/core/text/code-spans.js
 var code_spans = __webpack_require__(50954);
 // EXTERNAL MODULE: ./lib/core/diagnosis/lost-hosts/pods.js
@@ -49993,10 +50404,10 @@ var unschedulable = __webpack_require__(58581);
 
 
 const CHANGES_PLACEMENT = ['sync-taints', 'sync-labels', 'clean-node', 'delete-node'];
-async function checkForUnschedulablePods(facts, preflight, clients) {
+async function checkForUnschedulablePods(facts, preflight, readWorkloads) {
     if (!mayHaveUnschedulablePods(facts, preflight))
         return [];
-    const workloads = await clients.cluster.observeWorkloads(facts.members.apiServers);
+    const workloads = await readWorkloads();
     const message = describeUnschedulablePods(workloads);
     const notes = [...(0,pods/* buildLostPodNotes */.h)(facts, (0,known/* valueOr */.dd)(workloads.pods, []))];
     if (message !== null)
@@ -50017,6 +50428,8 @@ function describeUnschedulablePods(workloads) {
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-notes.js
+
+
 
 
 
@@ -50079,9 +50492,31 @@ function noteNodeStates({ view, steps, outcome, lock, notes }) {
 function isMaintenanceProgress({ code }) {
     return code === 'maintenance-pending';
 }
-async function noteRemainingWork({ view, steps, preflight, notes, options }) {
+async function noteRemainingWork(run) {
+    const { view, steps, outcome, preflight, notes, options } = run;
+    const facts = view.facts();
+    const expected = listExpectedTaints(run);
+    const observe = () => options.cluster.observeWorkloads(facts.members.apiServers);
+    const workloads = expected.size > 0 && outcome.allowed.continues && facts.members.isApiUp ? await observe() : null;
+    if (workloads !== null)
+        notes.push(...(0,taints/* gainedTaintNotes */.kG)(workloads, expected));
+    if (outcome.ending !== 'finished')
+        return;
     notes.push(...(0,former_servers/* leftoverKeysNotes */.re)(view.start.facts, steps.started));
-    notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
+    notes.push(...(await checkForUnschedulablePods(facts, preflight.latest, async () => workloads ?? observe())));
+}
+function listExpectedTaints({ view, steps, taintsAtDrain }) {
+    const [start, end] = [view.start.facts, view.facts()];
+    const expected = new Map();
+    for (const [name, own] of Map.groupBy(steps.started, ({ host }) => host)) {
+        const [before, host] = [start.host(name), end.host(name)];
+        const isReturned = own.some((step) => step.action === 'await-workloads' && step.takenOut !== 'this');
+        if (!isReturned || !before?.node || host === undefined)
+            continue;
+        const added = own.flatMap((step) => (step.action === 'sync-taints' ? step.add : []));
+        expected.set(host, [...(0,gained_taints/* listTaintsBefore */.J)(start, before), ...(taintsAtDrain.get(name) ?? []), ...added]);
+    }
+    return expected;
 }
 
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/plan-next-apply.js + 1 modules
@@ -50266,8 +50701,7 @@ async function finish(run, formerAgents) {
         await recordHaltedUpgrade(run, failed);
     if (view.policy.describesNodes && outcome.ending !== 'finished')
         noteNodeStates(run);
-    if (outcome.ending === 'finished')
-        await noteRemainingWork(run);
+    await noteRemainingWork(run);
     return failed;
 }
 
@@ -50819,7 +51253,10 @@ async function assessNextApply(drift, history, clients) {
 
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/lock/cluster-lock.js + 1 modules
 var cluster_lock = __webpack_require__(87755);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/drift/confirm-drift.js
+
 
 
 
@@ -50838,6 +51275,8 @@ async function confirmDrift(first, options) {
         if (before !== null)
             watch.update(before, waitedSeconds);
         const holder = watch.holderAt(waitedSeconds);
+        if (before?.isSwap && (holder === null || waitedSeconds >= lockTimeoutSeconds))
+            throw new errors/* UserError */.yo(`Cannot check drift. ${(0,role_controller/* describeSwap */.X4)(holder === null)}`);
         if (holder === null) {
             observation = await observe();
             const after = await readLock(observation);
@@ -50877,35 +51316,8 @@ class LockWatch {
 var sections_fitness = __webpack_require__(83235);
 // EXTERNAL MODULE: ./lib/core/etcd-fitness/fitness.js
 var fitness = __webpack_require__(18107);
-;// CONCATENATED MODULE: ./lib/core/etcd-fitness/published.js
-const MAX_AGE_MS = 600_000;
-function parsePublishedFitness(text, now) {
-    let status;
-    try {
-        status = JSON.parse(text);
-    }
-    catch {
-        return null;
-    }
-    if (!status?.hosts)
-        return null;
-    const isRecent = now - Date.parse(String(status.last_run)) < MAX_AGE_MS;
-    if (!isRecent)
-        return null;
-    return new Map(Object.entries(status.hosts).map(([node, published]) => [node, toFitness(published)]));
-}
-function toFitness({ role, verdict, reasons, figures = {} }) {
-    const disk = figures.wal_fsync_p99_ms ?? figures.fdatasync_p99_ms;
-    const known = Object.entries(figures).filter(([, value]) => value !== null && value !== undefined);
-    return {
-        isServer: role === 'voter',
-        verdict: verdict === 'fit' || verdict === 'unfit' ? verdict : 'unknown',
-        reasons: Array.isArray(reasons) ? reasons.map(String) : [],
-        metrics: known.map(([name, value]) => `${name.replaceAll('_', ' ')} ${value}`),
-        disk: typeof disk === 'number' ? disk : null,
-    };
-}
-
+// EXTERNAL MODULE: ./lib/core/etcd-fitness/published.js
+var published = __webpack_require__(46313);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/fitness.js
 
 
@@ -50921,7 +51333,7 @@ async function measureFitness({ input, observed }, clients, runDiskTest) {
     });
     const servers = hosts.filter(({ isServer, whyUnmeasurable }) => isServer && whyUnmeasurable === null);
     const text = await clients.cluster.publishedFitness(servers.map(({ host }) => host));
-    const publishedByNode = text === null ? null : parsePublishedFitness(text, clients.clock());
+    const publishedByNode = text === null ? null : (0,published/* parsePublishedFitness */.u)(text, clients.clock());
     return (0,reconcile_clients/* hostLimit */.e)(clients).map(hosts, async ({ host, nodeName, isServer, whyUnmeasurable }) => {
         const published = publishedByNode?.get(nodeName);
         if (published !== undefined)
@@ -50976,6 +51388,7 @@ async function measureAndPlan(context, access, assessments, planCluster) {
 
 
 
+
 const APPLY_START_SECONDS = 60;
 async function drift_drift(context) {
     await checkSource(context);
@@ -50999,14 +51412,13 @@ async function assessBetweenApplies(context, access, clients, input) {
         await io.during('Waiting for the apply of the newest commit to start', () => clients.sleep(seconds * 1000));
     }
     const needsConfirming = (0,assess/* factsOf */.xS)(first).members.hasUnfinishedApply || (0,drift/* isWorse */.Bx)(rating?.severity ?? 'none', 'warning');
-    if (!needsConfirming)
+    const readLock = async (assessment) => (0,known/* valueOr */.dd)(await clients.cluster.lockState((0,assess/* factsOf */.xS)(assessment).members.apiServers), null);
+    const maySwap = input.desired.cluster.hosts.some(collection_override/* takesPartInController */.hU);
+    if (!needsConfirming && !(maySwap && (await readLock(first))?.isSwap))
         return first;
     return io.during(phase, () => confirmDrift(first, {
         observe,
-        async readLock(assessment) {
-            const { apiServers } = (0,assess/* factsOf */.xS)(assessment).members;
-            return (0,known/* valueOr */.dd)(await clients.cluster.lockState(apiServers), null);
-        },
+        readLock,
         sleep: clients.sleep,
         signal: io.signal,
         lockTimeoutSeconds: settings.lockTimeout,
@@ -51192,6 +51604,7 @@ async function executeInOrder({ facts, plan }, lock, outcome, options) {
         observations: new Map(facts.state.observed.hosts),
         notes,
         backups: [],
+        taintsAtDrain: new Map(),
     };
     for (const step of plan.steps) {
         if (outcome.failures.length > 0 || options.signal.aborted)
@@ -52036,8 +52449,8 @@ var settings_settings = __webpack_require__(19633);
 var progress_progress = __webpack_require__(95175);
 // EXTERNAL MODULE: ./lib/engine/commands/progress/progress-log.js
 var progress_log = __webpack_require__(36213);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 65 modules
-var dispatch = __webpack_require__(93506);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 64 modules
+var dispatch = __webpack_require__(56584);
 // EXTERNAL MODULE: ./lib/adapters/git/refs.js
 var refs = __webpack_require__(17949);
 // EXTERNAL MODULE: ./lib/core/report/verdict.js
@@ -52235,10 +52648,10 @@ var apply_and_upgrade = __webpack_require__(90727);
 var k3s_version = __webpack_require__(3126);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
 var check = __webpack_require__(7063);
+// EXTERNAL MODULE: ./lib/core/state/observed/last-applied-record.js
+var last_applied_record = __webpack_require__(53208);
 // EXTERNAL MODULE: ./lib/core/state/state-record.js
 var state_record = __webpack_require__(27148);
-// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
-var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 ;// CONCATENATED MODULE: ./lib/core/plan/merge-basis.js
@@ -52300,12 +52713,12 @@ function mayBeRepair({ desired, changes }, record) {
     const keepsRolesAndVersions = versionChanges.length === 0 && changes.every(({ role }) => role.from === role.to);
     if (repairsHost || (keepsRolesAndVersions && (0,state_record/* listMarked */.X)(record, 'blocked').length > 0))
         return true;
-    const runs = (version) => [...record.nodes.values()].some(({ release }) => (0,progress/* isAmong */.FB)(version, release));
+    const runs = (version) => [...record.nodes.values()].some(({ release }) => (0,last_applied_record/* isAmong */.FB)(version, release));
     return versionChanges.some(({ from, to }) => {
         if (from === null || to === null)
             return false;
         if ((0,k3s_version/* isOlderThan */.UM)(to, from))
-            return runs(to) || !(0,progress/* isAmong */.FB)(to, record.halted);
+            return runs(to) || !(0,last_applied_record/* isAmong */.FB)(to, record.halted);
         return runs(to);
     });
 }
@@ -52628,9 +53041,12 @@ __webpack_require__.d(__webpack_exports__, {
   k: () => (/* binding */ Progress)
 });
 
+// EXTERNAL MODULE: ./lib/core/text/lists.js
+var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/text/sentences.js
 var sentences = __webpack_require__(84957);
 ;// CONCATENATED MODULE: ./lib/core/report/progress-phases.js
+
 
 const PHASE_ENDS = {
     snapshot: ({ host }) => `Saved an etcd snapshot on ${host}`,
@@ -52650,9 +53066,11 @@ const PHASE_ENDS = {
     },
     'await-ready': ({ host, role }) => `The k3s ${role} on ${host} is ready`,
     settle: () => 'The servers stayed healthy',
-    'await-workloads': ({ host, staysCordoned, takenOut }) => {
+    'await-workloads': ({ host, staysCordoned, gainedTaints, takenOut }) => {
         if (takenOut === 'this')
             return `Waited for the pods that left ${host}`;
+        if (gainedTaints !== undefined)
+            return `${host} is ready, but is tainted with ${(0,lists/* formatList */.ki)(gainedTaints)}`;
         return `${host} is ${staysCordoned ? 'ready, and stays cordoned' : 'back in service'}`;
     },
     'delete-node': ({ host }) => `Removed ${host} from the cluster`,
@@ -52813,7 +53231,7 @@ class Progress {
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26141);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59406);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(91612);
 
 
@@ -54153,7 +54571,7 @@ function needsInspection({ isOnlyMember, joinUrl, services }) {
 
 /***/ }),
 
-/***/ 95866:
+/***/ 83761:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -54190,6 +54608,8 @@ var known = __webpack_require__(19209);
 var advice = __webpack_require__(28076);
 // EXTERNAL MODULE: ./lib/core/state/pods/fate.js
 var fate = __webpack_require__(64966);
+// EXTERNAL MODULE: ./lib/core/state/pods/unschedulable.js
+var unschedulable = __webpack_require__(58581);
 // EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
 var pods_workloads = __webpack_require__(71623);
 // EXTERNAL MODULE: ./lib/core/text/time.js
@@ -54430,8 +54850,6 @@ function checkDnsIsUp({ workloads }) {
     return [{ status: 'warning', evidence, fix: `${(0,sentences/* capitalize */.ZH)((0,remedy/* quoteCommands */.PH)(remedy/* STATUS */.XQ))} shows why.` }];
 }
 
-// EXTERNAL MODULE: ./lib/core/state/pods/unschedulable.js
-var unschedulable = __webpack_require__(58581);
 ;// CONCATENATED MODULE: ./lib/core/preflight/pods/end-state.js
 
 
@@ -54520,7 +54938,7 @@ function guessJoiningNodes(nodes, disrupted, changes) {
 }
 
 // EXTERNAL MODULE: ./lib/core/state/role-change/taints.js
-var taints = __webpack_require__(56120);
+var role_change_taints = __webpack_require__(56120);
 ;// CONCATENATED MODULE: ./lib/core/preflight/pods/placement.js
 
 
@@ -54559,7 +54977,7 @@ function reportEndState({ node, isRemoved }, displaced) {
 function checkUnusedClaims(disruption, changes) {
     const { workloads, node, clusterPods } = disruption;
     const addedTaints = changes.flatMap((change) => (change.node === node && 'add' in change ? change.add : []));
-    const taint = addedTaints.find((each) => (0,taints/* parseTaint */.kR)(each).effect !== 'PreferNoSchedule');
+    const taint = addedTaints.find((each) => (0,role_change_taints/* parseTaint */.kR)(each).effect !== 'PreferNoSchedule');
     if (taint === undefined)
         return [];
     const usedClaims = new Set(clusterPods.flatMap((pod) => [...pod.claims, ...pod.ephemeralClaims].map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name }))));
@@ -54665,7 +55083,54 @@ function describeClaimedVolumes(disruption, volumes, allPods) {
     });
 }
 
+// EXTERNAL MODULE: ./lib/core/etcd-fitness/published.js
+var published = __webpack_require__(46313);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection.js
+var collection = __webpack_require__(23658);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/vote-only.js
+
+
+
+
+
+
+
+
+
+
+
+function checkVoteOnly(workloads, disruptions, changes, displaced, now) {
+    const secondsSinceOutage = (0,published/* parseSecondsSinceOutage */.s)(workloads.voteOnlyStatus ?? '', now);
+    const secondsLeft = (node) => collection/* VOTE_ONLY_SECONDS */.ge - (secondsSinceOutage.get(node) ?? Number.NaN);
+    const closing = disruptions.filter((each) => each.restartsServerContainer && secondsLeft(each.node) > 0);
+    const tainted = (0,known/* valueOr */.dd)(workloads.nodes, []).filter(({ taints }) => taints.map(role_change_taints/* formatTaint */.eh).includes(collection/* VOTE_ONLY */.mQ));
+    const closed = [...new Set([...closing.map(({ node }) => node), ...tainted.map(({ name }) => name)])].sort();
+    if (closed.length === 0)
+        return [];
+    const evicted = new Set(disruptions.flatMap(({ evictedPods }) => evictedPods));
+    const awaited = new Set((0,unschedulable/* lastingPods */.pb)(workloads).filter((pod) => pod.ready && evicted.has(pod)));
+    for (const { placeable, fate } of displaced)
+        if (fate !== 'waiting')
+            awaited.delete(placeable);
+    const taints = closed.map((node) => ({ node, add: [collection/* VOTE_ONLY */.mQ], remove: [] }));
+    const stranded = findDisplaced(workloads, disruptions, [...changes, ...taints]).filter(({ placeable, fate }) => fate === 'unschedulable' && awaited.has(placeable));
+    if (stranded.length === 0)
+        return [];
+    const pods = (0,pods_workloads/* listObjects */.L)(stranded.map(({ placeable }) => (0,pods_workloads/* keyOf */.TN)(placeable)));
+    const evidence = `The run would stop halfway, because ${role_controller/* THE_ROLE_CONTROLLER */.ww} would keep new pods off ${(0,lists/* formatList */.ki)(closed)} with the taint ${collection/* VOTE_ONLY */.mQ}. These pods would have no node: ${pods}.`;
+    const seconds = Math.max(...closed.map(secondsLeft));
+    const when = seconds > 0 ? `in ${(0,time/* formatAge */.nV)(seconds, Math.ceil)}` : 'once that taint is lifted';
+    const hosts = disruptions.filter((each) => stranded.some(({ node }) => node === each.node)).map(({ host }) => host);
+    return [
+        (0,check/* createResultBuilder */.Vt)('pod-placement')('failure', hosts, evidence, `Run this again ${when}, or ${role_controller/* END_VOTE_ONLY */.SB}.`),
+    ];
+}
+
 ;// CONCATENATED MODULE: ./lib/core/preflight/pods/workloads.js
+
+
 
 
 
@@ -54683,7 +55148,8 @@ function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, c
     const all = buildDisruptions(workloads, nodes, changes, drain === 'wait', now);
     const losingPods = all.filter((each) => isEmptied(each) || each.isRemoved);
     const hasNodeChange = ({ node }) => changes.some((change) => change.node === node);
-    const displaced = findDisplaced(workloads, all, changes);
+    const displaced = findDisplaced((0,unschedulable/* withoutVoteOnly */.T7)(workloads), all, changes);
+    const further = [...checkVoteOnly(workloads, all, changes, displaced, now), ...storageResults];
     const firstUpgraded = all.find(({ upgradesServer }) => upgradesServer);
     const checks = [
         {
@@ -54727,11 +55193,11 @@ function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, c
             passed: 'No local volume is affected.',
         },
     ];
-    return [...checks.flatMap((check) => runCheck(check, storageResults)), ...storageResults];
+    return [...checks.flatMap((check) => runCheck(check, further)), ...further];
 }
-function runCheck({ code, targets, check, passed }, storageResults) {
+function runCheck({ code, targets, check, passed }, further) {
     const results = targets.flatMap((target) => check(target).map((result) => ({ ...result, code, hosts: [target.host] })));
-    const hasFindings = results.length > 0 || storageResults.some((result) => result.code === code);
+    const hasFindings = results.length > 0 || further.some((result) => result.code === code);
     if (hasFindings || targets.length === 0)
         return results;
     return [{ code, status: 'pass', hosts: targets.map(({ host }) => host), evidence: passed, fix: null }];
@@ -55591,7 +56057,7 @@ async function mayBeRunning(facts, { nodeName, url }, { hosts }) {
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19209);
 /* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(83474);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
-/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95866);
+/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(83761);
 /* harmony import */ var _shared_queries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65578);
 
 
@@ -55690,6 +56156,8 @@ var option_names = __webpack_require__(38758);
 var bad_release = __webpack_require__(40488);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(63518);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/diagnosis/advice/host-commands.js
@@ -55950,6 +56418,7 @@ function checkSnapshotAge(facts, { snapshot }, evidence) {
 
 
 
+
 function findClusterProblems(facts, readings, evidence) {
     return [
         ...checkAvailability(facts, readings, evidence),
@@ -55967,7 +56436,7 @@ function findClusterProblems(facts, readings, evidence) {
         ...checkSettings(facts),
     ];
 }
-function checkLock({ members }, readings, { lock }) {
+function checkLock({ members }, readings, { lock, now }) {
     if (lock.kind === 'unknown' && members.isApiUp) {
         const message = `The cluster lock could not be read: ${lock.why}. ` +
             'Check that "kubectl get leases --namespace=kube-system" works on a server.';
@@ -55975,6 +56444,14 @@ function checkLock({ members }, readings, { lock }) {
     }
     if (readings.lock.state !== 'held')
         return [];
+    if (lock.kind === 'known' && lock.value.isSwap) {
+        const isStalled = lock.value.expiresAt < now;
+        return [
+            isStalled
+                ? (0,fault/* error */.z3)('locked', [], (0,role_controller/* describeSwap */.X4)(true))
+                : (0,fault/* warning */.$e)('locked', [], (0,role_controller/* describeSwap */.X4)(false), { kind: 'wait' }),
+        ];
+    }
     const message = 'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
     return [(0,fault/* warning */.$e)('locked', [], message, { kind: 'wait' }, operations_remedy/* STATUS */.XQ)];
 }
@@ -56374,11 +56851,11 @@ function readLastApplied({ members, state }) {
 function readLock(facts, { lock, now }) {
     if (lock.kind === 'unknown')
         return { state: 'unknown' };
-    const { holder, expiresAt } = lock.value;
+    const { holder, isSwap, expiresAt } = lock.value;
     if (holder === null)
         return { state: 'free' };
     const earliestNow = now - Math.max(0, (0,clocks/* compareClocks */.P)(facts).runnerError);
-    return { state: expiresAt < earliestNow ? 'expired' : 'held', holder };
+    return { state: expiresAt < earliestNow && !isSwap ? 'expired' : 'held', holder };
 }
 function readHostStatus(facts, evidence, host) {
     const { name, node, runningRole } = host;
@@ -56559,7 +57036,8 @@ function evaluateStatus(input, state, evidence, candidates) {
     const { cluster } = state.desired;
     const enabled = cluster.isEnabled === true && !input.preview;
     const readings = readClusterValues(facts, evidence, enabled);
-    const apply = (0,plan_next_apply/* planNextApply */.j3)(input, state, readings.lock.state === 'held');
+    const isSwap = evidence.lock.kind === 'known' && evidence.lock.value.isSwap;
+    const apply = (0,plan_next_apply/* planNextApply */.j3)(input, state, readings.lock.state === 'held' && !isSwap);
     const found = findProblems(facts, readings, evidence, apply);
     const situation = findSituation(apply, evidence);
     const hasError = found.some(({ severity }) => severity === 'error');

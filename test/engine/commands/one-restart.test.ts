@@ -37,7 +37,7 @@ test('a rollout does not wait for an upgrade that is halted', { timeout: 60_000 
 
 test('an agent that its host agent has upgraded ahead of the servers stops nothing', { timeout: 60_000 }, async () => {
   const owner = await upgradingOwner({ macs: false });
-  owner.operator.happen(putBack, 'mini5', PATCH);
+  owner.operator.happen(putBack, 'mini5', PATCH, 'agent');
   const { apply } = await owner.merge(owner.declare(PATCH));
   expect([isGreen(apply), apply.restarted], textOf(apply)).toEqual([true, ['mini1', 'mini2', 'mini3', 'mini4']]);
 });

@@ -82,6 +82,51 @@ it('one of two runs gets the lock, and the other after it', async () => {
   await next.lock.release();
 });
 
+it("the role controller's swap and status are read, and a planned restart is marked for it", async () => {
+  const namespace = 'github-runner-platform';
+  const status = JSON.stringify({ vote_only: { 'mini-3': { spells: [1] } }, waiting: ['a "quoted"\treason'] });
+  const labels = { app: 'controller' };
+  const containers = [{ name: 'controller', image: 'none', env: [{ name: 'FLEET_ROLE_VOTE_ONLY', value: 'true' }] }];
+  const annotations = { 'github-runner.exadev.com/swap-id': '20260301T110000Z-mini-1-mini-4' };
+  const items = [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'fleet-role-status', namespace },
+      data: { 'status.json': status },
+    },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name: 'fleet-role', namespace },
+      spec: {
+        replicas: 0,
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: { containers } },
+      },
+    },
+    {
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { name: 'fleet-regrade', namespace: 'kube-system', annotations },
+    },
+  ];
+  await fleet
+    .machine('mini-1')
+    .run('k3s kubectl create -f -', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+  expect(await api.lockState(OTHERS)).toMatchObject({ value: { isSwap: true } });
+
+  const readStatus = async () => (await api.observeWorkloads([{ ...MINI1, pinned: true }])).voteOnlyStatus;
+  expect(await readStatus()).toBe(status);
+  await fleet.kubectl(`set env deployment/fleet-role --namespace=${namespace} FLEET_ROLE_VOTE_ONLY=false`);
+  expect(await readStatus()).toBeUndefined();
+
+  await executeStep({ action: 'await-workloads', ifUnready: 'skips', marksRestart: true });
+  const { metadata } = JSON.parse(await fleet.kubectl('get node mini-3 --output=json'));
+  expect(metadata.annotations['github-runner.exadev.com/host-agent-restarted']).toMatch(/^[-\d]{10}T[:\d]{8}Z$/);
+});
+
 it('a server leaves and comes back', async () => {
   const { identity, members } = await api.observe(MINI1);
   const member = valueOr(members, []).find((each) => each.nodeName === 'mini-3')?.name ?? '';

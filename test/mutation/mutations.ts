@@ -1,4 +1,5 @@
 // Node.js loads this file without a build, so the imports name the TypeScript files.
+import { COLLECTION_MUTATIONS } from './collection-mutations.ts';
 import { EXECUTOR_MUTATIONS } from './executor-mutations.ts';
 import { GITHUB_MUTATIONS } from './github-mutations.ts';
 import { GUARD_MUTATIONS } from './guard-mutations.ts';
@@ -14,6 +15,7 @@ const COMMAND_MUTATIONS = [
   ...ROLE_CHANGE_MUTATIONS,
   ...RESTART_MUTATIONS,
   ...GITHUB_MUTATIONS,
+  ...COLLECTION_MUTATIONS,
 ];
 
 export const MUTATIONS = [...GUARD_MUTATIONS, ...COMMAND_MUTATIONS];

@@ -1,12 +1,12 @@
 // What fleet-role reads from the role controller of exadev.github_runner, and what it tells that controller.
 
+import type { WaitOptions } from '#adapters/os/wait.js';
 import { PLATFORM_NAMESPACE, RESTARTED, ROLE_CONTROLLER } from '#core/fleet/tools/collection.js';
-import { valueOr } from '#core/state/observed/known.js';
+import { type Known, known } from '#core/state/observed/known.js';
 import { despiteOutage } from './kubectl/api-outage.js';
 import type { Servers } from './kubectl/failover.js';
 import { query, runQuery } from './kubectl/query.js';
 import { annotateNode } from './nodes/patch-node.js';
-import type { ClusterOptions } from './options.js';
 
 const STATUS_AND_DEPLOYMENT = query(
   [
@@ -23,17 +23,18 @@ const STATUS_AND_DEPLOYMENT = query(
   (cells) => cells,
 );
 
-/** `status` is the JSON that the controller has last published. Null if there is none, or if it could not be read. */
+/** `status` is the JSON that the controller has last published. It is empty if the controller is not installed. */
 export async function readRoleController(
   servers: Servers,
-): Promise<{ readonly status: string; readonly setsVoteOnly: boolean } | null> {
-  const rows = valueOr(await runQuery(servers, STATUS_AND_DEPLOYMENT), []);
-  const status = rows.find((row) => row.status !== '')?.status;
-  return status === undefined ? null : { status, setsVoteOnly: rows.every(({ voteOnly }) => voteOnly !== 'false') };
+): Promise<Known<{ readonly status: string; readonly setsVoteOnly: boolean }>> {
+  const rows = await runQuery(servers, STATUS_AND_DEPLOYMENT);
+  if (rows.kind === 'unknown') return rows;
+  const status = rows.value.map((row) => row.status).join('');
+  return known({ status, setsVoteOnly: rows.value.every(({ voteOnly }) => voteOnly !== 'false') });
 }
 
 /** A failure is not returned. An API that rejects this write fails the run's next step too, and the restart has worked. */
-export async function markPlannedRestart(servers: Servers, node: string, options: ClusterOptions): Promise<void> {
+export async function markPlannedRestart(servers: Servers, node: string, options: WaitOptions): Promise<void> {
   const time = new Date(options.clock()).toISOString().replace(/\.\d+/, '');
   await despiteOutage(options, () => annotateNode(servers, node, { [RESTARTED]: time }));
 }

@@ -13,31 +13,41 @@ const MAX_AGE_MS = 600_000;
 
 interface Status {
   readonly last_run?: unknown;
+  readonly swap?: unknown;
   readonly hosts?: Readonly<Record<string, Published>>;
   /** `spells` has the times at which the Node has stopped being Ready, in seconds since 1970 and in order. */
   readonly vote_only?: Readonly<Record<string, { readonly spells?: unknown }>>;
 }
 
-/** Parses `status.json` in the controller's ConfigMap; null if it is stale or invalid. */
-function parseStatus(text: string, now: number): Status | null {
+/** Parses `status.json` in the controller's ConfigMap; null if it is invalid. */
+function parseStatus(text: string): Status | null {
   try {
-    const status: Status = JSON.parse(text);
-    // A missing or invalid time gives NaN, which is not recent either.
-    return now - Date.parse(String(status.last_run)) < MAX_AGE_MS ? status : null;
+    return JSON.parse(text);
   } catch {
     return null;
   }
 }
 
+function parseRecentStatus(text: string, now: number): Status | null {
+  const status = parseStatus(text);
+  // A missing or invalid time gives NaN, which is not recent either.
+  return now - Date.parse(String(status?.last_run)) < MAX_AGE_MS ? status : null;
+}
+
+/** However old the status is, the controller resumes the swap that it names. */
+export function namesSwap(text: string): boolean {
+  return Boolean(parseStatus(text)?.swap);
+}
+
 /** The verdicts by node name. The controller measures continuously with the same limits, so fleet-role need not. */
 export function parsePublishedFitness(text: string, now: number): ReadonlyMap<string, Omit<Fitness, 'host'>> | null {
-  const hosts = parseStatus(text, now)?.hosts;
+  const hosts = parseRecentStatus(text, now)?.hosts;
   return hosts ? new Map(Object.entries(hosts).map(([node, published]) => [node, toFitness(published)])) : null;
 }
 
 /** By node name, how many seconds ago the controller last saw the Node stop being Ready. NaN if it recalls no such time. */
 export function parseSecondsSinceOutage(text: string, now: number): ReadonlyMap<string, number> {
-  const nodes = Object.entries(parseStatus(text, now)?.vote_only ?? {});
+  const nodes = Object.entries(parseRecentStatus(text, now)?.vote_only ?? {});
   return new Map(
     nodes.map(([node, { spells }]) => [node, now / 1000 - Number(Array.isArray(spells) ? spells.at(-1) : undefined)]),
   );

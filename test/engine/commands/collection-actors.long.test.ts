@@ -99,6 +99,15 @@ describe('a swap whose controller is down', () => {
     expect(text).not.toContain('delete lease');
   });
 
+  test('no role changes either after a playbook run has taken its expired Lease', async () => {
+    const macs = await interrupted(1);
+    macs.failPlaybook('mini3');
+    macs.cluster.pass(7 * HOUR);
+    const { text } = await macs.move('mini2', 'mini5');
+    macs.finishSwap();
+    expect(macs.cluster.voters, text).toEqual(['mini1', 'mini3', 'mini4']);
+  });
+
   test('status names it', async () => {
     const { text, isGreen } = await (await interrupted(1)).manual(STATUS);
     expect([isGreen, speaksOfUnfinishedSwap(text)], text).toEqual([false, true]);
@@ -267,6 +276,19 @@ describe('the taint vote-only', () => {
     expect(restarted, text).toEqual([]);
     cluster.pass(HOUR);
     expect(scheduler.openNodes).toEqual(cluster.nodes);
+  });
+
+  test('nor does it while the only node without the taint has the cordon of a failed host agent', async () => {
+    const macs = await Macs.start({ hosts: 4 });
+    const { cluster, scheduler, agents } = macs;
+    agents.mini4.changeSettings({ fails: true });
+    cluster.pass(MINUTE);
+    scheduler.evictFrom('mini4');
+    cluster.pass(HOUR);
+    for (const node of [...cluster.voters, ...cluster.voters]) macs.reboot(node);
+    expect(scheduler.openNodes).toEqual([]);
+    const { text, restarted } = await macs.manual({ mode: 'restart' });
+    expect(restarted, text).toEqual([]);
   });
 
   test('an upgrade that it stops all the same names it, and does not blame the release', async () => {

@@ -25,6 +25,7 @@ import {
   OWN_LEASE,
   readLeases,
   specHeldBy,
+  withForgottenSwap,
   writeLeases,
 } from './leases.js';
 
@@ -124,7 +125,9 @@ async function take(
   // Null asks for another attempt.
   const tryToAcquire = async (attempt: number): Promise<TakeResult | null> => {
     const waited = (attempt - 1) * LOCK_POLL_SECONDS;
-    const leases = await selectLeases(servers, only);
+    const stored = await selectLeases(servers, only);
+    // After a reset, the controller's status is as outdated as the Leases.
+    const leases = options.resetAt === undefined ? await withForgottenSwap(servers, stored) : stored;
     if (signal.aborted) return { kind: 'cancelled' };
     let request = leases.kind === 'unknown' ? failed(leases.why) : OK;
     const current = valueOr(leases, []);
@@ -340,7 +343,7 @@ export interface LockState {
 
 /** Nothing repeats this read, and no lock expires meanwhile, so a busy server gets as long as for any other query. */
 export async function readLockState(servers: Servers, now: number): Promise<Known<LockState>> {
-  const leases = await readLeases(servers, DEFAULT_TIMEOUT_SECONDS);
+  const leases = await withForgottenSwap(servers, await readLeases(servers, DEFAULT_TIMEOUT_SECONDS));
   if (leases.kind === 'unknown') return leases;
   const held = leases.value.filter(({ holder }) => holder !== '');
   const last = held.at(-1);

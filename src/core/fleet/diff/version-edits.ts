@@ -31,7 +31,7 @@ export function versionEdits(edit: Edit): VersionEdits {
     changes.push(change);
     const faults = upgradePathWarnings(edit, pairs, change);
     const advice = adviseOnVersion(edit, pairs, to ?? '', faults.length > 0);
-    warnings.push(...faults, versionChangeWarning(pairs, change, advice), ...hostAgentWarnings(edit, pairs, to));
+    warnings.push(...faults, versionChangeWarning(pairs, change, advice), ...hostAgentWarnings(edit, pairs, change));
   }
   return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
@@ -75,14 +75,16 @@ function versionChangeWarning(pairs: Edit['kept'], { from, to, hosts }: VersionC
 const HOST_AGENT_RESTART = `${PREFIX}host_agent_restart`;
 const HOST_AGENT_SWITCHES = [`${PREFIX}host_agent`, `${PREFIX}host_agent_apply`, HOST_AGENT_RESTART];
 
-function hostAgentWarnings({ inventory }: Edit, pairs: Edit['kept'], version: string | null): readonly Warning[] {
+function hostAgentWarnings({ inventory }: Edit, pairs: Edit['kept'], { from, to }: VersionChange): readonly Warning[] {
   const readers = pairs
     .filter(({ host }) => host.runtime === 'native' && host.role === 'agent')
     .map(({ host }) => new VariableReader(inventory, host.name, host.location))
     .filter((reader) => HOST_AGENT_SWITCHES.every((name) => reader.boolean(name, false)));
   if (readers[0] === undefined) return [];
   const hosts = readers.map(({ host }) => host);
-  const message = `The host agent of exadev.github_runner can install ${version ?? 'another k3s release'} on ${listNames(hosts)} by itself after the merge. It does not wait for the servers, and does not stop if that release fails on another node. To prevent that, set ${HOST_AGENT_RESTART}: false in this edit.`;
+  const when =
+    minorReleaseOf(from ?? '') === minorReleaseOf(to ?? '') ? 'even before the servers' : 'after the servers';
+  const message = `The host agent of exadev.github_runner can install ${to ?? 'another k3s release'} on ${listNames(hosts)} by itself, ${when}. It does not stop if that release fails on another node. To prevent that, set ${HOST_AGENT_RESTART}: false in this edit.`;
   return [
     { code: 'host-agent-upgrades', message, ...readers[0].location(HOST_AGENT_RESTART), hosts, isOfflineOnly: true },
   ];

@@ -1,6 +1,7 @@
 import { type Role, withArticle } from '#core/fleet/fleet.js';
 import { roleEdit } from '#core/fleet/topology/role-edit.js';
 import { PREFIX } from '#core/fleet/variables.js';
+import { commandFor } from '#core/messages/option-names.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -66,7 +67,7 @@ function checkHeadscaleServer(facts: Facts): readonly Refusal[] {
 }
 
 /** On an eligible host, the collection's role controller may override the inventory. fleet-role does not undo that. */
-export function checkSwaps({ hosts, state, isAdopted }: Facts): readonly Refusal[] {
+export function checkSwaps({ hosts, members, state, isAdopted }: Facts): readonly Refusal[] {
   const target = rejoinTarget(state.intent);
   const swapped = hosts.flatMap((host) => {
     const role = isAdopted ? swappedRole(host) : null;
@@ -82,7 +83,12 @@ export function checkSwaps({ hosts, state, isAdopted }: Facts): readonly Refusal
     const location = file === null ? '' : ` (${file}:${line})`;
     return `${host.name}${location}: ${text}${bootstrap}`;
   });
-  const message = `Roles were swapped outside fleet-role, probably by exadev.github_runner's role controller: ${roles.join(' and ')}. To accept the swap, commit this edit: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
+  // In the middle of a swap, the new server has joined and the old one has not left.
+  const isHalfway = members.voters.length > state.desired.cluster.servers.length;
+  const accept = isHalfway
+    ? `The swap is not finished, so run this again once ${commandFor('status')} shows the lock as free. If it does already, commit this edit`
+    : 'To accept the swap, commit this edit';
+  const message = `Roles were swapped outside fleet-role, probably by exadev.github_runner's role controller: ${roles.join(' and ')}. ${accept}: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
   return [{ code: 'swapped', message, hosts: swapped.map(({ host }) => host.name) }];
 }
 

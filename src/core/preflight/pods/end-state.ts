@@ -102,9 +102,10 @@ class EndState {
     return isNodeDown || this.#after.lacksVolumeOf(placeable) ? 'abandoned' : 'unschedulable';
   }
 
-  /** The plan returns every disrupted node to service, so such a node counts whatever its state is now. */
+  /** The plan returns a disrupted node to service whatever its state is now, unless another client has cordoned it. */
   #isInService({ name, ready, unschedulable }: SchedulingNode): boolean {
-    return (ready && !unschedulable) || this.#disruptions.has(name);
+    const disruption = this.#disruptions.get(name);
+    return disruption === undefined ? ready && !unschedulable : !disruption.staysCordoned;
   }
 
   /** Whether the plan removes the pod's node, or leaves it in a state in which it would not admit the pod. */

@@ -1,7 +1,7 @@
 // The part of the check `pod-placement` that foresees the taint of the collection's role controller.
 //
 // For example, three Macs were upgraded this morning. A second upgrade would close each server to new pods as it returns.
-// The pods that leave the last one would have no node, and the run would time out while it waits for them.
+// The pods that leave the last one would have no node. The run would time out on them, or end with no node for any job.
 
 import { parseSecondsSinceOutage } from '#core/etcd-fitness/published.js';
 import { VOTE_ONLY, VOTE_ONLY_SECONDS } from '#core/fleet/tools/collection.js';
@@ -35,15 +35,15 @@ export function checkVoteOnly(
   // A run waits only for the pods that were ready and that it has evicted.
   const evicted = new Set(disruptions.flatMap(({ evictedPods }) => evictedPods));
   const awaited = new Set<Placeable>(lastingPods(workloads).filter((pod) => pod.ready && evicted.has(pod)));
-  for (const { placeable, fate } of displaced) if (fate !== 'waiting') awaited.delete(placeable);
+  for (const { placeable } of displaced) awaited.delete(placeable);
   const taints = closed.map((node) => ({ node, add: [VOTE_ONLY], remove: [] }));
   const stranded = findDisplaced(workloads, disruptions, [...changes, ...taints]).filter(
-    ({ placeable, fate }) => fate === 'unschedulable' && awaited.has(placeable),
+    ({ placeable, fate }) => fate !== 'unreplaceable' && awaited.has(placeable),
   );
   if (stranded.length === 0) return [];
 
   const pods = listObjects(stranded.map(({ placeable }) => keyOf(placeable)));
-  const evidence = `The run would stop halfway, because ${THE_ROLE_CONTROLLER} would keep new pods off ${formatList(closed)} with the taint ${VOTE_ONLY}. These pods would have no node: ${pods}.`;
+  const evidence = `After this run, ${THE_ROLE_CONTROLLER} would keep new pods off ${formatList(closed)} with the taint ${VOTE_ONLY}. These pods would have no node: ${pods}.`;
   // A server that is tainted for its load, and not for an outage, has no foreseeable end.
   const seconds = Math.max(...closed.map(secondsLeft));
   const when = seconds > 0 ? `in ${formatAge(seconds, Math.ceil)}` : 'once that taint is lifted';

@@ -355,6 +355,18 @@ describe("the collection's Lease", () => {
       expect(holder('fleet-regrade')).toBe(name);
     });
 
+    it("is not taken after a playbook run has taken and released it, until the controller's status ends the swap", async () => {
+      const metadata = { name: 'fleet-role-status', namespace: 'github-runner-platform' };
+      const publish = (swap) =>
+        cluster.put('configmaps', { metadata, data: { 'status.json': JSON.stringify({ swap }) } });
+      regrade('', 3120, minutesAgo(2));
+      publish({ id: '20260301T110000Z-n2-n4', step: 'drain' });
+      expect((await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).message).toContain('once it runs again');
+      expect((await until(cluster.api().lockState([N1]))).value.isSwap).toBe(true);
+      publish(null);
+      expect((await until(acquire('run 1'))).kind).toBe('held');
+    });
+
     it('is waited for while the role controller works, and nobody is told to delete it', async () => {
       leave('fleet-role', 0);
       const { message } = await until(acquire('run 1', { lockTimeoutSeconds: 300 }));

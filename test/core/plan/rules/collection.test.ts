@@ -39,6 +39,12 @@ describe("a swap by the collection's controller", () => {
     );
   });
 
+  test('is not offered for acceptance at once while etcd has both servers', () => {
+    const halfway = fleet({ ...ON, voter_eligible: true, max_servers: 5 }, { n4: SWAP.n4, n5: {} });
+    const plan = planOf(before, before, running(halfway));
+    expect(plan.refusals[0]?.message).toContain('The swap is not finished');
+  });
+
   test('is accepted by that edit, which only updates the applied role', () => {
     const plan = planOf(
       before,

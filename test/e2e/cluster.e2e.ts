@@ -6,6 +6,7 @@ import type { ClusterStep } from '#adapters/kubernetes/options.js';
 import type { Host } from '#core/fleet/fleet.js';
 import type { StepResult } from '#core/operations/step-result.js';
 import { valueOr } from '#core/state/observed/known.js';
+import { blocks, read } from '../docs/markdown.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
 
@@ -125,6 +126,15 @@ it("the role controller's swap and status are read, and a planned restart is mar
   await executeStep({ action: 'await-workloads', ifUnready: 'skips', marksRestart: true });
   const { metadata } = JSON.parse(await fleet.kubectl('get node mini-3 --output=json'));
   expect(metadata.annotations['github-runner.exadev.com/host-agent-restarted']).toMatch(/^[-\d]{10}T[:\d]{8}Z$/);
+});
+
+it("a swap that is marked on a Node holds the lock until the manual's commands have given it up", async () => {
+  await fleet.kubectl('delete lease fleet-regrade --namespace=kube-system');
+  await fleet.kubectl('annotate node mini-2 github-runner.exadev.com/role-swap=20260301T110000Z-mini-1-mini-2');
+  expect(await api.lockState(OTHERS)).toMatchObject({ value: { isSwap: true } });
+  const commands = blocks('sh', read('docs/reference/collection.md')).find((text) => text.includes('role-swap-'));
+  await fleet.machine('mini-1').run(`set -e\n${commands.replaceAll('kubectl', 'k3s kubectl')}`);
+  expect(await api.lockState(OTHERS)).toMatchObject({ value: { holder: null } });
 });
 
 it('a server leaves and comes back', async () => {

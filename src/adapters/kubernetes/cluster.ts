@@ -3,7 +3,7 @@ import { takesPartInController } from '#core/fleet/tools/collection-override.js'
 import type { MaintenanceRecord } from '#core/operations/restart-record.js';
 import { OK, type StepResult } from '#core/operations/step-result.js';
 import type { ServerObservation } from '#core/state/observed/cluster.js';
-import { type Known, valueOr } from '#core/state/observed/known.js';
+import type { Known } from '#core/state/observed/known.js';
 import type { PendingWork } from '#core/state/observed/last-applied-record.js';
 import type { ClusterEvidence } from '#core/state/observed/preflight-evidence.js';
 import type { Workloads } from '#core/state/pods/workloads.js';
@@ -126,9 +126,8 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
         observeWorkloads(serversOf(through), options.runnerSelector),
         through.some(takesPartInController) ? readRoleController(serversOf(through)) : null,
       ]);
-      const { setsVoteOnly, status = '' } = (roleController && valueOr(roleController, null)) ?? {};
-      return setsVoteOnly ? { ...workloads, voteOnlyStatus: status } : workloads;
+      return roleController?.setsVoteOnly ? { ...workloads, voteOnlyStatus: roleController.status } : workloads;
     },
-    publishedFitness: async (through) => valueOr(await readRoleController(serversOf(through)), null)?.status || null,
+    publishedFitness: async (through) => (await readRoleController(serversOf(through)))?.status ?? null,
   };
 }

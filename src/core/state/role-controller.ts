@@ -1,6 +1,7 @@
 // What reports say about the role controller of exadev.github_runner, where it stands in the way of a run.
 
 import { PLATFORM_NAMESPACE, ROLE_CONTROLLER } from '#core/fleet/tools/collection.js';
+import { manualLink } from '#core/messages/manual.js';
 import { quoteWords } from '#core/text/quoting.js';
 
 export const THE_ROLE_CONTROLLER = 'the role controller of exadev.github_runner';
@@ -14,7 +15,7 @@ export function describeSwap(isStalled: boolean): string {
   const { name, program } = ROLE_CONTROLLER;
   const kubectl = (...words: readonly string[]): string => quoteWords('kubectl', '-n', PLATFORM_NAMESPACE, ...words);
   const next = isStalled
-    ? `The controller has stopped working, and finishes or undoes the swap once it runs again. To see why it has stopped, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
+    ? `The controller is not running, and finishes or undoes the swap once it runs again. To see why, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
     : `Let the controller finish or undo it. To see what it waits for, run ${kubectl('exec', `deploy/${name}`, '--', program, 'status')}.`;
-  return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next}`;
+  return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next} If the swap cannot end, see ${manualLink('docs/reference/collection.md#give-up-a-swap')}.`;
 }

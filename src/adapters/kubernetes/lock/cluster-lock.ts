@@ -126,7 +126,7 @@ async function take(
   const tryToAcquire = async (attempt: number): Promise<TakeResult | null> => {
     const waited = (attempt - 1) * LOCK_POLL_SECONDS;
     const stored = await selectLeases(servers, only);
-    // After a reset, the controller's status is as outdated as the Leases.
+    // After a reset, every sign of a swap is as outdated as the Leases.
     const leases = options.resetAt === undefined ? await withForgottenSwap(servers, stored) : stored;
     if (signal.aborted) return { kind: 'cancelled' };
     let request = leases.kind === 'unknown' ? failed(leases.why) : OK;

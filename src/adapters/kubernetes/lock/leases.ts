@@ -3,7 +3,6 @@
 // One is fleet-role's own. The other is the collection's, which stops its playbook before that recreates a server, but not
 // before it rewrites a host's files or recreates an agent.
 
-import { namesSwap } from '#core/etcd-fitness/published.js';
 import {
   COLLECTION_LEASE,
   PLATFORM_NAMESPACE,
@@ -16,7 +15,7 @@ import type { Servers } from '../kubectl/failover.js';
 import { create, type KubectlCall, mergePatch } from '../kubectl/kubectl.js';
 import { query, runQuery } from '../kubectl/query.js';
 import { annotationField } from '../kubectl/table.js';
-import { readRoleController } from '../role-controller.js';
+import { hasSwapToResume } from '../role-controller.js';
 
 /** Prevents two fleet-role runs from changing a cluster at the same time. */
 export const OWN_LEASE = 'fleet-role';
@@ -63,15 +62,15 @@ export async function readLeases(servers: Servers, seconds = REQUEST_SECONDS): P
 }
 
 /**
- * The playbook takes the expired Lease of a swap and releases it, after which only the role controller's status names
- * that swap. The Lease then counts as the swap's again. A controller that runs would take it back within a minute.
+ * The playbook takes the expired Lease of a swap and releases it, and an operator may delete it. The role controller
+ * still resumes that swap, so the Lease counts as the swap's. A controller that runs would take it back within a minute.
  */
 export async function withForgottenSwap(servers: Servers, leases: Known<readonly Lease[]>): Promise<typeof leases> {
   const isShared = ({ name, holder }: Lease): boolean => name === COLLECTION_LEASE && holder !== SWAP_HOLDER;
   if (leases.kind === 'unknown' || !leases.value.some(isShared)) return leases;
-  const controller = await readRoleController(servers);
-  if (controller.kind === 'unknown') return controller;
-  if (!namesSwap(controller.value.status)) return leases;
+  const hasSwap = await hasSwapToResume(servers);
+  if (hasSwap.kind === 'unknown') return hasSwap;
+  if (!hasSwap.value) return leases;
   const asSwap = (lease: Lease): Lease => ({
     ...lease,
     holder: SWAP_HOLDER,

@@ -14,6 +14,8 @@ export const SWAP_HOLDER = 'fleet-role';
 export const SWAP_ID = `${DOMAIN}swap-id`;
 /** An annotation of the Lease. Node recovery does not mark the nodes in this comma-separated list as out of service. */
 export const SWAP_NODES = `${DOMAIN}swap-nodes`;
+/** A swap has one of these annotations on some Node from its snapshot until its end. */
+export const SWAP_MARKS = { role: `${DOMAIN}role-swap`, snapshot: `${DOMAIN}snapshot-request` } as const;
 
 export const ROLE_CONTROLLER = {
   /** The name of its Deployment, and the value of its pod's label `app.kubernetes.io/name`. */

@@ -367,6 +367,12 @@ describe("the collection's Lease", () => {
       expect((await until(acquire('run 1'))).kind).toBe('held');
     });
 
+    it('is not taken after its deletion, while a Node has a mark of the swap', async () => {
+      cluster.put('namespaces', { metadata: { name: 'github-runner-platform' } });
+      cluster.node('n1', { annotations: { 'github-runner.exadev.com/snapshot-request': '20260301T110000Z-n2-n4' } });
+      expect((await until(acquire('run 1'))).message).toContain('collection.md#give-up-a-swap');
+    });
+
     it('is waited for while the role controller works, and nobody is told to delete it', async () => {
       leave('fleet-role', 0);
       const { message } = await until(acquire('run 1', { lockTimeoutSeconds: 300 }));

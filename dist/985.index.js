@@ -3279,7 +3279,10 @@ var poll = __webpack_require__(11699);
 var query = __webpack_require__(6756);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/table.js
 var table = __webpack_require__(74152);
+// EXTERNAL MODULE: ./lib/adapters/kubernetes/role-controller.js
+var kubernetes_role_controller = __webpack_require__(87946);
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/lock/leases.js
+
 
 
 
@@ -3309,6 +3312,22 @@ async function readLeases(servers, seconds = REQUEST_SECONDS) {
     const usesCollection = find(collection/* COLLECTION_LEASE */.eg) !== undefined || find(collection/* PLATFORM_NAMESPACE */.Gf) !== undefined;
     const inUse = usesCollection ? [OWN_LEASE, collection/* COLLECTION_LEASE */.eg] : [OWN_LEASE];
     return (0,known/* known */.eO)(inUse.map((name) => find(name) ?? parseLease({ name })));
+}
+async function withForgottenSwap(servers, leases) {
+    const isShared = ({ name, holder }) => name === collection/* COLLECTION_LEASE */.eg && holder !== collection/* SWAP_HOLDER */.zX;
+    if (leases.kind === 'unknown' || !leases.value.some(isShared))
+        return leases;
+    const hasSwap = await (0,kubernetes_role_controller/* hasSwapToResume */.Ig)(servers);
+    if (hasSwap.kind === 'unknown')
+        return hasSwap;
+    if (!hasSwap.value)
+        return leases;
+    const asSwap = (lease) => ({
+        ...lease,
+        holder: collection/* SWAP_HOLDER */.zX,
+        seconds: lease.holder === '' ? LEASE_SECONDS : lease.seconds,
+    });
+    return (0,known/* known */.eO)(leases.value.map((lease) => (isShared(lease) ? asSwap(lease) : lease)));
 }
 function parseLease({ name = '', version = '', holder = '', seconds = '', renewTime = '', swap = '' }) {
     const times = { seconds: Number(seconds) || LEASE_SECONDS, renewTime: Date.parse(renewTime) };
@@ -3384,7 +3403,8 @@ async function take(servers, holder, options) {
     let failingSince = null;
     const tryToAcquire = async (attempt) => {
         const waited = (attempt - 1) * LOCK_POLL_SECONDS;
-        const leases = await selectLeases(servers, only);
+        const stored = await selectLeases(servers, only);
+        const leases = options.resetAt === undefined ? await withForgottenSwap(servers, stored) : stored;
         if (signal.aborted)
             return { kind: 'cancelled' };
         let request = leases.kind === 'unknown' ? (0,step_result/* failed */.g)(leases.why) : step_result.OK;
@@ -3560,7 +3580,7 @@ async function release(servers, holder, only) {
     return ours.length === 0 ? step_result.OK : toStepResult(await writeLeases(servers, ours, { holderIdentity: null }));
 }
 async function readLockState(servers, now) {
-    const leases = await readLeases(servers, kubectl/* DEFAULT_TIMEOUT_SECONDS */.KU);
+    const leases = await withForgottenSwap(servers, await readLeases(servers, kubectl/* DEFAULT_TIMEOUT_SECONDS */.KU));
     if (leases.kind === 'unknown')
         return leases;
     const held = leases.value.filter(({ holder }) => holder !== '');
@@ -3578,6 +3598,95 @@ function toStepResult(result) {
 }
 function nameHolder(holder) {
     return holder === collection/* SWAP_HOLDER */.zX ? role_controller/* THE_ROLE_CONTROLLER */.ww : holder.replace(/ [0-9a-f-]{36}$/, '');
+}
+
+
+/***/ }),
+
+/***/ 64882:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   LT: () => (/* binding */ annotateNode),
+/* harmony export */   LX: () => (/* binding */ syncLabels),
+/* harmony export */   Lf: () => (/* binding */ patchNode),
+/* harmony export */   tb: () => (/* binding */ deleteNodeMetadata),
+/* harmony export */   vy: () => (/* binding */ FIELD_MANAGER)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53268);
+/* harmony import */ var _kubectl_kubectl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17550);
+
+
+const FIELD_MANAGER = 'fleet-role';
+function patchNode(servers, node, patch, manager = FIELD_MANAGER) {
+    return servers.execute([...(0,_kubectl_kubectl_js__WEBPACK_IMPORTED_MODULE_1__/* .mergePatch */ .bW)(['node', node], patch), `--field-manager=${manager}`]);
+}
+function annotateNode(servers, node, annotations) {
+    return patchNode(servers, node, { metadata: { annotations } });
+}
+function deleteNodeMetadata(servers, node, names) {
+    const nulls = (keys) => Object.fromEntries(keys.map((key) => [key, null]));
+    return patchNode(servers, node, { metadata: { labels: nulls(names.labels), annotations: nulls(names.annotations) } });
+}
+function syncLabels(servers, node, { add, remove }) {
+    const deletions = remove.map((label) => [(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .parseLabel */ .Q_)(label)[0], null]);
+    const labels = Object.fromEntries([...deletions, ...add.map(_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .parseLabel */ .Q_)]);
+    return patchNode(servers, node, { metadata: { labels } });
+}
+
+
+/***/ }),
+
+/***/ 87946:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ig: () => (/* binding */ hasSwapToResume),
+/* harmony export */   bV: () => (/* binding */ markPlannedRestart),
+/* harmony export */   pK: () => (/* binding */ readRoleController)
+/* harmony export */ });
+/* harmony import */ var _core_etcd_fitness_published_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(46313);
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19209);
+/* harmony import */ var _kubectl_api_outage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18810);
+/* harmony import */ var _kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(6756);
+/* harmony import */ var _kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74152);
+/* harmony import */ var _nodes_patch_node_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64882);
+
+
+
+
+
+
+
+const STATUS_AND_DEPLOYMENT = (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__/* .query */ .P)([
+    `configmaps/${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_.status}`,
+    `deployments.apps/${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_.name}`,
+    `--namespace=${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .PLATFORM_NAMESPACE */ .Gf}`,
+    '--ignore-not-found',
+], {
+    name: '.metadata.name',
+    status: '.data.status\\.json',
+    voteOnly: `.spec.template.spec.containers[*].env[?(@.name=="${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_.voteOnlyVariable}")].value`,
+}, (cells) => cells);
+async function readRoleController(servers) {
+    const rows = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__/* .valueOr */ .dd)(await (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__/* .runQuery */ .GB)(servers, STATUS_AND_DEPLOYMENT), []);
+    const status = rows.find((row) => row.status !== '')?.status;
+    return status === undefined ? null : { status, setsVoteOnly: rows.every(({ voteOnly }) => voteOnly !== 'false') };
+}
+const MARKED_NODES = (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__/* .query */ .P)(['nodes'], { name: '.metadata.name', role: (0,_kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__/* .annotationField */ .MX)(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .SWAP_MARKS */ .vm.role), snapshot: (0,_kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__/* .annotationField */ .MX)(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .SWAP_MARKS */ .vm.snapshot) }, ({ role, snapshot }) => role + snapshot !== '');
+async function hasSwapToResume(servers) {
+    const results = await servers.run([STATUS_AND_DEPLOYMENT, MARKED_NODES]);
+    const [rows, nodes] = [STATUS_AND_DEPLOYMENT.parse(results[0]), MARKED_NODES.parse(results[1])];
+    if (rows.kind === 'unknown')
+        return rows;
+    if (nodes.kind === 'unknown')
+        return nodes;
+    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__/* .known */ .eO)(rows.value.some(({ status }) => (0,_core_etcd_fitness_published_js__WEBPACK_IMPORTED_MODULE_6__/* .namesSwap */ .GS)(status)) || nodes.value.includes(true));
+}
+async function markPlannedRestart(servers, node, options) {
+    const time = new Date(options.clock()).toISOString().replace(/\.\d+/, '');
+    await (0,_kubectl_api_outage_js__WEBPACK_IMPORTED_MODULE_1__/* .despiteOutage */ .E1)(options, () => (0,_nodes_patch_node_js__WEBPACK_IMPORTED_MODULE_2__/* .annotateNode */ .LT)(servers, node, { [_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTARTED */ .J_]: time }));
 }
 
 
@@ -8144,25 +8253,32 @@ function writeLatencyP90(text) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   s: () => (/* binding */ parseSecondsSinceOutage),
-/* harmony export */   u: () => (/* binding */ parsePublishedFitness)
+/* harmony export */   GS: () => (/* binding */ namesSwap),
+/* harmony export */   sk: () => (/* binding */ parseSecondsSinceOutage),
+/* harmony export */   uF: () => (/* binding */ parsePublishedFitness)
 /* harmony export */ });
 const MAX_AGE_MS = 600_000;
-function parseStatus(text, now) {
+function parseStatus(text) {
     try {
-        const status = JSON.parse(text);
-        return now - Date.parse(String(status.last_run)) < MAX_AGE_MS ? status : null;
+        return JSON.parse(text);
     }
     catch {
         return null;
     }
 }
+function parseRecentStatus(text, now) {
+    const status = parseStatus(text);
+    return now - Date.parse(String(status?.last_run)) < MAX_AGE_MS ? status : null;
+}
+function namesSwap(text) {
+    return Boolean(parseStatus(text)?.swap);
+}
 function parsePublishedFitness(text, now) {
-    const hosts = parseStatus(text, now)?.hosts;
+    const hosts = parseRecentStatus(text, now)?.hosts;
     return hosts ? new Map(Object.entries(hosts).map(([node, published]) => [node, toFitness(published)])) : null;
 }
 function parseSecondsSinceOutage(text, now) {
-    const nodes = Object.entries(parseStatus(text, now)?.vote_only ?? {});
+    const nodes = Object.entries(parseRecentStatus(text, now)?.vote_only ?? {});
     return new Map(nodes.map(([node, { spells }]) => [node, now / 1000 - Number(Array.isArray(spells) ? spells.at(-1) : undefined)]));
 }
 function toFitness({ role, verdict, reasons, figures = {} }) {
@@ -9531,9 +9647,9 @@ function listSourceNames(short, before, after) {
 /* harmony export */ });
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35498);
 /* harmony import */ var _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99432);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(3126);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
 /* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67322);
 /* harmony import */ var _tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37955);
 /* harmony import */ var _upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32729);
@@ -9564,7 +9680,7 @@ function versionEdits(edit) {
         changes.push(change);
         const faults = upgradePathWarnings(edit, pairs, change);
         const advice = adviseOnVersion(edit, pairs, to ?? '', faults.length > 0);
-        warnings.push(...faults, versionChangeWarning(pairs, change, advice), ...hostAgentWarnings(edit, pairs, to));
+        warnings.push(...faults, versionChangeWarning(pairs, change, advice), ...hostAgentWarnings(edit, pairs, change));
     }
     return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
@@ -9597,7 +9713,7 @@ function versionChangeWarning(pairs, { from, to, hosts }, advice) {
 }
 const HOST_AGENT_RESTART = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent_restart`;
 const HOST_AGENT_SWITCHES = [`${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent`, `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent_apply`, HOST_AGENT_RESTART];
-function hostAgentWarnings({ inventory }, pairs, version) {
+function hostAgentWarnings({ inventory }, pairs, { from, to }) {
     const readers = pairs
         .filter(({ host }) => host.runtime === 'native' && host.role === 'agent')
         .map(({ host }) => new _variable_reader_js__WEBPACK_IMPORTED_MODULE_7__/* .VariableReader */ .Wd(inventory, host.name, host.location))
@@ -9605,13 +9721,14 @@ function hostAgentWarnings({ inventory }, pairs, version) {
     if (readers[0] === undefined)
         return [];
     const hosts = readers.map(({ host }) => host);
-    const message = `The host agent of exadev.github_runner can install ${version ?? 'another k3s release'} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .listNames */ .Zv)(hosts)} by itself after the merge. It does not wait for the servers, and does not stop if that release fails on another node. To prevent that, set ${HOST_AGENT_RESTART}: false in this edit.`;
+    const when = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(from ?? '') === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(to ?? '') ? 'even before the servers' : 'after the servers';
+    const message = `The host agent of exadev.github_runner can install ${to ?? 'another k3s release'} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listNames */ .Zv)(hosts)} by itself, ${when}. It does not stop if that release fails on another node. To prevent that, set ${HOST_AGENT_RESTART}: false in this edit.`;
     return [
         { code: 'host-agent-upgrades', message, ...readers[0].location(HOST_AGENT_RESTART), hosts, isOfflineOnly: true },
     ];
 }
 function adviseOnVersion({ after }, pairs, version, hasFault) {
-    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(version) === null)
+    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(version) === null)
         return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
     const tooOld = pairs.find(({ old }) => declaresOldVersion(old));
     if (tooOld !== undefined)
@@ -9642,32 +9759,32 @@ function newSettingWarnings({ before, after }) {
     if (first === undefined || isUpgradeSettingInEffect(before) || !isUpgradeSettingInEffect(after))
         return [];
     const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
-    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
+    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
     if (unpinned !== undefined) {
         const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
         return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
     }
     const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU} now takes effect, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
-    return [{ code: 'version-change', message, file, line, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
+    return [{ code: 'version-change', message, file, line, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
 }
 function describeOutage({ servers }) {
     return servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
 }
 function isChanged(from, to) {
-    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
+    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
 }
 function oldVersionWarnings(hosts) {
     const host = hosts.find(declaresOldVersion);
     if (!host?.k3sVersion)
         return [];
     const { text, variable, file, line } = host.k3sVersion;
-    const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
+    const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
 }
 function declaresOldVersion({ k3sVersion }) {
     const text = k3sVersion?.text ?? '';
-    const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
-    return isOldMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq);
+    const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
+    return isOldMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq);
 }
 function movesOnOldVersion({ kept }) {
     const moved = kept.filter(({ old, host }) => old.role !== host.role);
@@ -9677,7 +9794,7 @@ function movesOnOldVersion({ kept }) {
         return declared;
     const { old, host } = late;
     const { file, line } = host.k3sVersion ?? host.location;
-    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
+    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name], isOfflineOnly: true }];
 }
 
@@ -12001,6 +12118,7 @@ function mayBeK3sSetting(variable, { role, runtime }) {
 /* harmony export */   ge: () => (/* binding */ VOTE_ONLY_SECONDS),
 /* harmony export */   mQ: () => (/* binding */ VOTE_ONLY),
 /* harmony export */   np: () => (/* binding */ COLLECTION_VOLUMES),
+/* harmony export */   vm: () => (/* binding */ SWAP_MARKS),
 /* harmony export */   zX: () => (/* binding */ SWAP_HOLDER)
 /* harmony export */ });
 const DOMAIN = 'github-runner.exadev.com/';
@@ -12009,6 +12127,7 @@ const COLLECTION_LEASE = 'fleet-regrade';
 const SWAP_HOLDER = 'fleet-role';
 const SWAP_ID = `${DOMAIN}swap-id`;
 const SWAP_NODES = `${DOMAIN}swap-nodes`;
+const SWAP_MARKS = { role: `${DOMAIN}role-swap`, snapshot: `${DOMAIN}snapshot-request` };
 const ROLE_CONTROLLER = {
     name: 'fleet-role',
     status: 'fleet-role-status',
@@ -26126,11 +26245,14 @@ var fleet = __webpack_require__(50264);
 var role_edit = __webpack_require__(77799);
 // EXTERNAL MODULE: ./lib/core/fleet/variables.js
 var variables = __webpack_require__(71185);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
 var absence = __webpack_require__(8345);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
 ;// CONCATENATED MODULE: ./lib/core/plan/rules/collection.js
+
 
 
 
@@ -26180,7 +26302,7 @@ function checkHeadscaleServer(facts) {
         return [{ code: 'hosts-headscale', message, hosts: [name] }];
     });
 }
-function checkSwaps({ hosts, state, isAdopted }) {
+function checkSwaps({ hosts, members, state, isAdopted }) {
     const target = (0,run_kind/* rejoinTarget */.zt)(state.intent);
     const swapped = hosts.flatMap((host) => {
         const role = isAdopted ? swappedRole(host) : null;
@@ -26196,7 +26318,11 @@ function checkSwaps({ hosts, state, isAdopted }) {
         const location = file === null ? '' : ` (${file}:${line})`;
         return `${host.name}${location}: ${text}${bootstrap}`;
     });
-    const message = `Roles were swapped outside fleet-role, probably by exadev.github_runner's role controller: ${roles.join(' and ')}. To accept the swap, commit this edit: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
+    const isHalfway = members.voters.length > state.desired.cluster.servers.length;
+    const accept = isHalfway
+        ? `The swap is not finished, so run this again once ${(0,option_names/* commandFor */.Fw)('status')} shows the lock as free. If it does already, commit this edit`
+        : 'To accept the swap, commit this edit';
+    const message = `Roles were swapped outside fleet-role, probably by exadev.github_runner's role controller: ${roles.join(' and ')}. ${accept}: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
     return [{ code: 'swapped', message, hosts: swapped.map(({ host }) => host.name) }];
 }
 function swappedRole({ host, entry, current, desiredRole, runningRole }) {
@@ -26249,8 +26375,6 @@ function adviseNewestCommit(place) {
     return (0,operations_advice/* advise */.TH)('Apply its newest commit instead.');
 }
 
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
 ;// CONCATENATED MODULE: ./lib/core/plan/rules/policy.js
 
 
@@ -27986,6 +28110,7 @@ function listDisruptedNodes(facts, plan, changing, servers) {
             restartsServerContainer: restarts && host.desiredRole === 'server' && !host.runsUnderSystemd,
             upgradesServer: host.desiredRole === 'server' && ownSteps.some(startsNewRelease),
             earlierChanges: nodeChangeIndexes.filter((index) => index < disruptionIndex).length,
+            staysCordoned: plan.has(host, (step) => 'staysCordoned' in step),
             isRemoved: plan.has(host, 'delete-node'),
             deadNodes: listNodesStillDown(notReady, steps, disruptionIndex),
         };
@@ -36696,18 +36821,20 @@ function splitTaints(all) {
 /* harmony export */   ww: () => (/* binding */ THE_ROLE_CONTROLLER)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
-/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19692);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19692);
+
 
 
 const THE_ROLE_CONTROLLER = 'the role controller of exadev.github_runner';
 const END_VOTE_ONLY = 'set github_runner_arc_role_controller_vote_only: false and deploy that with the playbook arc.yml';
 function describeSwap(isStalled) {
     const { name, program } = _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_;
-    const kubectl = (...words) => (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteWords */ .AD)('kubectl', '-n', _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .PLATFORM_NAMESPACE */ .Gf, ...words);
+    const kubectl = (...words) => (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('kubectl', '-n', _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .PLATFORM_NAMESPACE */ .Gf, ...words);
     const next = isStalled
-        ? `The controller has stopped working, and finishes or undoes the swap once it runs again. To see why it has stopped, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
+        ? `The controller is not running, and finishes or undoes the swap once it runs again. To see why, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
         : `Let the controller finish or undo it. To see what it waits for, run ${kubectl('exec', `deploy/${name}`, '--', program, 'status')}.`;
-    return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next}`;
+    return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next} If the swap cannot end, see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/reference/collection.md#give-up-a-swap')}.`;
 }
 
 
@@ -37707,7 +37834,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 59406:
+/***/ 32388:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -44442,26 +44569,8 @@ function parseBaseline(text) {
     }
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/nodes/patch-node.js
-
-
-const FIELD_MANAGER = 'fleet-role';
-function patchNode(servers, node, patch, manager = FIELD_MANAGER) {
-    return servers.execute([...(0,kubectl_kubectl/* mergePatch */.bW)(['node', node], patch), `--field-manager=${manager}`]);
-}
-function annotateNode(servers, node, annotations) {
-    return patchNode(servers, node, { metadata: { annotations } });
-}
-function deleteNodeMetadata(servers, node, names) {
-    const nulls = (keys) => Object.fromEntries(keys.map((key) => [key, null]));
-    return patchNode(servers, node, { metadata: { labels: nulls(names.labels), annotations: nulls(names.annotations) } });
-}
-function syncLabels(servers, node, { add, remove }) {
-    const deletions = remove.map((label) => [(0,node_flags/* parseLabel */.Q_)(label)[0], null]);
-    const labels = Object.fromEntries([...deletions, ...add.map(node_flags/* parseLabel */.Q_)]);
-    return patchNode(servers, node, { metadata: { labels } });
-}
-
+// EXTERNAL MODULE: ./lib/adapters/kubernetes/nodes/patch-node.js
+var patch_node = __webpack_require__(64882);
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/nodes/taints.js
 
 
@@ -44844,7 +44953,7 @@ function relabel(servers, pod, labels) {
 
 
 
-const TAKEOVER_MANAGER = `${FIELD_MANAGER}-takeover`;
+const TAKEOVER_MANAGER = `${patch_node/* FIELD_MANAGER */.vy}-takeover`;
 const cordon_FIELDS = {
     name: '.metadata.name',
     labels: '.metadata.labels',
@@ -44873,23 +44982,23 @@ function nodeQuery(node) {
     });
 }
 function isAnnotationStale(managers, annotation) {
-    const owned = managers.find(({ manager }) => manager === FIELD_MANAGER)?.fieldsV1;
+    const owned = managers.find(({ manager }) => manager === patch_node/* FIELD_MANAGER */.vy)?.fieldsV1;
     const ownsAnnotation = owned?.['f:metadata']?.['f:annotations']?.[`f:${annotation}`] !== undefined;
     const ownsCordon = Boolean(owned?.['f:spec']?.['f:unschedulable']);
     return ownsAnnotation && !ownsCordon;
 }
 function cordon(servers, node, run) {
     const annotations = { [CORDON]: run, [TAKEN_OUT]: null };
-    return patchNode(servers, node, { metadata: { annotations }, spec: { unschedulable: true } });
+    return (0,patch_node/* patchNode */.Lf)(servers, node, { metadata: { annotations }, spec: { unschedulable: true } });
 }
 function adoptCordon(servers, node, run) {
-    return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } } }, TAKEOVER_MANAGER);
+    return (0,patch_node/* patchNode */.Lf)(servers, node, { metadata: { annotations: { [CORDON]: run } } }, TAKEOVER_MANAGER);
 }
 function takeOut(servers, node, now) {
     return withNodeState(servers, node, ({ cordon, takenOut }) => {
         const mark = takenOut ?? { since: new Date(now).toISOString(), keepsCordon: cordon === 'foreign' };
         const annotations = { [TAKEN_OUT]: JSON.stringify(mark), [CORDON]: null };
-        return patchNode(servers, node, { metadata: { annotations }, spec: { unschedulable: true } });
+        return (0,patch_node/* patchNode */.Lf)(servers, node, { metadata: { annotations }, spec: { unschedulable: true } });
     });
 }
 function takeBack(servers, node, run) {
@@ -44897,7 +45006,7 @@ function takeBack(servers, node, run) {
         const annotations = { [TAKEN_OUT]: null };
         if (takenOut?.keepsCordon === false)
             annotations[CORDON] = run;
-        return patchNode(servers, node, { metadata: { annotations } }, TAKEOVER_MANAGER);
+        return (0,patch_node/* patchNode */.Lf)(servers, node, { metadata: { annotations } }, TAKEOVER_MANAGER);
     });
 }
 async function withNodeState(servers, node, change) {
@@ -44919,7 +45028,7 @@ async function uncordon(servers, node, keepsBaseline) {
         return step_result.OK;
     const spec = state.cordon === 'ours' ? { unschedulable: null } : {};
     const annotations = keepsBaseline ? { [CORDON]: null } : { [CORDON]: null, ...CLEAR_RESTART_ANNOTATIONS };
-    return patchNode(servers, node, { metadata: { annotations }, spec });
+    return (0,patch_node/* patchNode */.Lf)(servers, node, { metadata: { annotations }, spec });
 }
 
 // EXTERNAL MODULE: external "node:events"
@@ -44972,7 +45081,7 @@ function baselineQuery(node) {
 }
 function storeBaseline(servers, node, baseline) {
     const annotations = baseline === null ? CLEAR_RESTART_ANNOTATIONS : { [BASELINE]: JSON.stringify(baseline) };
-    return annotateNode(servers, node, annotations);
+    return (0,patch_node/* annotateNode */.LT)(servers, node, annotations);
 }
 async function recordBaseline(servers, node, options, becomesServer = false) {
     const stored = baselineQuery(node);
@@ -46020,10 +46129,10 @@ async function requestMemberRemoval(servers, node, name) {
         [MEMBER_NAME]: name,
         [MEMBER_ADDRESS]: member.addresses[0],
     };
-    return patchNode(servers, node, { metadata: { labels: { [node_changes/* ETCD_LABEL */.yr]: 'true' }, annotations } });
+    return (0,patch_node/* patchNode */.Lf)(servers, node, { metadata: { labels: { [node_changes/* ETCD_LABEL */.yr]: 'true' }, annotations } });
 }
 function cancelMemberRemoval(servers, node) {
-    return annotateNode(servers, node, { [REMOVAL_REQUEST]: null });
+    return (0,patch_node/* annotateNode */.LT)(servers, node, { [REMOVAL_REQUEST]: null });
 }
 async function confirmMemberRemoved(context, name, options) {
     const listsMember = ({ members }) => (0,known/* valueOr */.dd)(members, []).some((member) => member.name === name);
@@ -46049,14 +46158,14 @@ async function confirmMemberRemoved(context, name, options) {
     return (0,step_result/* failed */.g)(`k3s rejected the request to remove the etcd member ${name}. Retry, and check the k3s logs on the servers if it fails again.`);
 }
 function clearRemovalAnnotations(servers, node) {
-    return deleteNodeMetadata(servers, node, { labels: [], annotations: [REMOVAL_REQUEST, LAST_REMOVED_MEMBER] });
+    return (0,patch_node/* deleteNodeMetadata */.tb)(servers, node, { labels: [], annotations: [REMOVAL_REQUEST, LAST_REMOVED_MEMBER] });
 }
 async function removeServerMetadata(servers, node, options) {
     await (0,poll/* poll */.wt)(VOTER_UPDATE_SECONDS, options, async () => {
         const observed = findNode(await queryServer(servers, ['nodes'], node), node);
         return observed?.isVoter ? (0,step_result/* failed */.g)(`${node} is still an etcd voter`) : step_result.OK;
     });
-    return deleteNodeMetadata(servers, node, { labels: node_changes/* SERVER_LABELS */.mG, annotations: SERVER_ANNOTATIONS });
+    return (0,patch_node/* deleteNodeMetadata */.tb)(servers, node, { labels: node_changes/* SERVER_LABELS */.mG, annotations: SERVER_ANNOTATIONS });
 }
 function awaitVoter(context, identity, options) {
     const { node } = context;
@@ -46207,7 +46316,7 @@ async function isLive(server, error, results) {
 
 const delete_node_FIELDS = { name: '.metadata.name', finalizers: '.metadata.finalizers' };
 async function deleteNode(servers, node, options) {
-    const unlabelled = await deleteNodeMetadata(servers, node, { labels: [node_changes/* ETCD_LABEL */.yr], annotations: [] });
+    const unlabelled = await (0,patch_node/* deleteNodeMetadata */.tb)(servers, node, { labels: [node_changes/* ETCD_LABEL */.yr], annotations: [] });
     if (!unlabelled.ok && !unlabelled.reason.includes('(NotFound)'))
         return unlabelled;
     const deleted = await servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
@@ -46297,7 +46406,7 @@ function reachKubelet(servers, node) {
 }
 async function recordNodeBeforeRestart(servers, node, observed) {
     const before = { ...observed, reachesKubelet: (await reachKubelet(servers, node)).ok };
-    return annotateNode(servers, node, { [BEFORE_RESTART]: JSON.stringify(before) });
+    return (0,patch_node/* annotateNode */.LT)(servers, node, { [BEFORE_RESTART]: JSON.stringify(before) });
 }
 
 // EXTERNAL MODULE: ./lib/core/state/pods/finished-nodes.js
@@ -46521,7 +46630,7 @@ async function executeStep(context, options) {
                 return clearRemovalAnnotations(servers, node);
             return removeServerMetadata(servers, node, options);
         case 'sync-labels':
-            return syncLabels(servers, node, step);
+            return (0,patch_node/* syncLabels */.LX)(servers, node, step);
         case 'sync-taints':
             return syncTaints(servers, node, step);
         case 'reset-node-password':
@@ -46626,32 +46735,8 @@ async function readUpgrades(kubectl) {
     }
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/role-controller.js
-
-
-
-
-
-const STATUS_AND_DEPLOYMENT = (0,query/* query */.P)([
-    `configmaps/${collection/* ROLE_CONTROLLER */.A_.status}`,
-    `deployments.apps/${collection/* ROLE_CONTROLLER */.A_.name}`,
-    `--namespace=${collection/* PLATFORM_NAMESPACE */.Gf}`,
-    '--ignore-not-found',
-], {
-    name: '.metadata.name',
-    status: '.data.status\\.json',
-    voteOnly: `.spec.template.spec.containers[*].env[?(@.name=="${collection/* ROLE_CONTROLLER */.A_.voteOnlyVariable}")].value`,
-}, (cells) => cells);
-async function readRoleController(servers) {
-    const rows = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, STATUS_AND_DEPLOYMENT), []);
-    const status = rows.find((row) => row.status !== '')?.status;
-    return status === undefined ? null : { status, setsVoteOnly: rows.every(({ voteOnly }) => voteOnly !== 'false') };
-}
-async function markPlannedRestart(servers, node, options) {
-    const time = new Date(options.clock()).toISOString().replace(/\.\d+/, '');
-    await (0,api_outage/* despiteOutage */.E1)(options, () => annotateNode(servers, node, { [collection/* RESTARTED */.J_]: time }));
-}
-
+// EXTERNAL MODULE: ./lib/adapters/kubernetes/role-controller.js
+var role_controller = __webpack_require__(87946);
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/cluster.js
 
 
@@ -46684,7 +46769,7 @@ function createClusterApi(connect, options) {
             const context = { ...servers, step, node, watch: watches.takeFor(step), lockLoss: lockLoss.signal };
             const result = await executeStep(context, stepOptions);
             if (step.marksRestart && node !== null)
-                await markPlannedRestart(serversOf(through), node, options);
+                await (0,role_controller/* markPlannedRestart */.bV)(serversOf(through), node, options);
             return result;
         },
         beginWatch: (through, host, node, voters) => watches.begin(host, serversOf(through), node, voters.map(kubectlOf)),
@@ -46711,11 +46796,11 @@ function createClusterApi(connect, options) {
         async observeWorkloads(through) {
             const [workloads, roleController] = await Promise.all([
                 observeWorkloads(serversOf(through), options.runnerSelector),
-                through.some(collection_override/* takesPartInController */.hU) ? readRoleController(serversOf(through)) : null,
+                through.some(collection_override/* takesPartInController */.hU) ? (0,role_controller/* readRoleController */.pK)(serversOf(through)) : null,
             ]);
             return roleController?.setsVoteOnly ? { ...workloads, voteOnlyStatus: roleController.status } : workloads;
         },
-        publishedFitness: async (through) => (await readRoleController(serversOf(through)))?.status ?? null,
+        publishedFitness: async (through) => (await (0,role_controller/* readRoleController */.pK)(serversOf(through)))?.status ?? null,
     };
 }
 
@@ -48147,8 +48232,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 125 modules
-var clients = __webpack_require__(59406);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 123 modules
+var clients = __webpack_require__(32388);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
@@ -51333,7 +51418,7 @@ async function measureFitness({ input, observed }, clients, runDiskTest) {
     });
     const servers = hosts.filter(({ isServer, whyUnmeasurable }) => isServer && whyUnmeasurable === null);
     const text = await clients.cluster.publishedFitness(servers.map(({ host }) => host));
-    const publishedByNode = text === null ? null : (0,published/* parsePublishedFitness */.u)(text, clients.clock());
+    const publishedByNode = text === null ? null : (0,published/* parsePublishedFitness */.uF)(text, clients.clock());
     return (0,reconcile_clients/* hostLimit */.e)(clients).map(hosts, async ({ host, nodeName, isServer, whyUnmeasurable }) => {
         const published = publishedByNode?.get(nodeName);
         if (published !== undefined)
@@ -53231,7 +53316,7 @@ class Progress {
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59406);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32388);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(91612);
 
 
@@ -54914,7 +54999,8 @@ class EndState {
         return isNodeDown || this.#after.lacksVolumeOf(placeable) ? 'abandoned' : 'unschedulable';
     }
     #isInService({ name, ready, unschedulable }) {
-        return (ready && !unschedulable) || this.#disruptions.has(name);
+        const disruption = this.#disruptions.get(name);
+        return disruption === undefined ? ready && !unschedulable : !disruption.staysCordoned;
     }
     #losesNode(pod) {
         if (!this.#disruptions.has(pod.node))
@@ -55102,7 +55188,7 @@ var role_controller = __webpack_require__(3086);
 
 
 function checkVoteOnly(workloads, disruptions, changes, displaced, now) {
-    const secondsSinceOutage = (0,published/* parseSecondsSinceOutage */.s)(workloads.voteOnlyStatus ?? '', now);
+    const secondsSinceOutage = (0,published/* parseSecondsSinceOutage */.sk)(workloads.voteOnlyStatus ?? '', now);
     const secondsLeft = (node) => collection/* VOTE_ONLY_SECONDS */.ge - (secondsSinceOutage.get(node) ?? Number.NaN);
     const closing = disruptions.filter((each) => each.restartsServerContainer && secondsLeft(each.node) > 0);
     const tainted = (0,known/* valueOr */.dd)(workloads.nodes, []).filter(({ taints }) => taints.map(role_change_taints/* formatTaint */.eh).includes(collection/* VOTE_ONLY */.mQ));
@@ -55111,15 +55197,14 @@ function checkVoteOnly(workloads, disruptions, changes, displaced, now) {
         return [];
     const evicted = new Set(disruptions.flatMap(({ evictedPods }) => evictedPods));
     const awaited = new Set((0,unschedulable/* lastingPods */.pb)(workloads).filter((pod) => pod.ready && evicted.has(pod)));
-    for (const { placeable, fate } of displaced)
-        if (fate !== 'waiting')
-            awaited.delete(placeable);
+    for (const { placeable } of displaced)
+        awaited.delete(placeable);
     const taints = closed.map((node) => ({ node, add: [collection/* VOTE_ONLY */.mQ], remove: [] }));
-    const stranded = findDisplaced(workloads, disruptions, [...changes, ...taints]).filter(({ placeable, fate }) => fate === 'unschedulable' && awaited.has(placeable));
+    const stranded = findDisplaced(workloads, disruptions, [...changes, ...taints]).filter(({ placeable, fate }) => fate !== 'unreplaceable' && awaited.has(placeable));
     if (stranded.length === 0)
         return [];
     const pods = (0,pods_workloads/* listObjects */.L)(stranded.map(({ placeable }) => (0,pods_workloads/* keyOf */.TN)(placeable)));
-    const evidence = `The run would stop halfway, because ${role_controller/* THE_ROLE_CONTROLLER */.ww} would keep new pods off ${(0,lists/* formatList */.ki)(closed)} with the taint ${collection/* VOTE_ONLY */.mQ}. These pods would have no node: ${pods}.`;
+    const evidence = `After this run, ${role_controller/* THE_ROLE_CONTROLLER */.ww} would keep new pods off ${(0,lists/* formatList */.ki)(closed)} with the taint ${collection/* VOTE_ONLY */.mQ}. These pods would have no node: ${pods}.`;
     const seconds = Math.max(...closed.map(secondsLeft));
     const when = seconds > 0 ? `in ${(0,time/* formatAge */.nV)(seconds, Math.ceil)}` : 'once that taint is lifted';
     const hosts = disruptions.filter((each) => stranded.some(({ node }) => node === each.node)).map(({ host }) => host);

@@ -21189,13 +21189,15 @@ function copiedSettings(host, role) {
 /* harmony export */   kG: () => (/* binding */ gainedTaintNotes)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19209);
-/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58581);
-/* harmony import */ var _core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97133);
-/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56120);
-/* harmony import */ var _core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3086);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19692);
+/* harmony import */ var _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55532);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58581);
+/* harmony import */ var _core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(97133);
+/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56120);
+/* harmony import */ var _core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3086);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19692);
+
 
 
 
@@ -21205,20 +21207,20 @@ function copiedSettings(host, role) {
 
 
 function gainedTaintNotes(workloads, expected) {
-    const taintsOf = new Map((0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(workloads.nodes, []).map(({ name, taints }) => [name, taints.map(_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTaint */ .eh)]));
-    const gained = [...expected].flatMap(([{ name, host }, before]) => {
+    const taintsOf = new Map((0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(workloads.nodes, []).map(({ name, taints }) => [name, taints.map(_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_4__/* .formatTaint */ .eh)]));
+    const gained = [...expected].flatMap(([{ name, host, node: observed }, before]) => {
         const node = host.nodeName ?? name;
-        return (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listGainedTaints */ .w)(before, taintsOf.get(node) ?? []).map((taint) => ({ name, node, taint }));
+        return (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .listGainedTaints */ .w)(before, taintsOf.get(node) ?? (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(observed)).map((taint) => ({ name, node, taint }));
     });
     return [...Map.groupBy(gained, ({ taint }) => taint)].map(([taint, group]) => {
         const hosts = group.map(({ name }) => name);
-        const effect = `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(hosts)} ${hosts.length === 1 ? 'takes' : 'take'} no new pods, because`;
+        const effect = `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)} ${hosts.length === 1 ? 'takes' : 'take'} no new pods, because`;
         if (taint === _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .VOTE_ONLY */ .mQ) {
-            const message = `${effect} ${_core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_4__/* .THE_ROLE_CONTROLLER */ .ww} has set the taint ${taint}. It lifts that from a healthy server after 25 minutes to six hours. To end it now, ${_core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_4__/* .END_VOTE_ONLY */ .SB}.`;
-            return { code: 'node-tainted', message, hosts, strandsPods: (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__/* .listKeptOutByVoteOnly */ .E$)(workloads).length > 0 };
+            const message = `${effect} ${_core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_5__/* .THE_ROLE_CONTROLLER */ .ww} has set the taint ${taint}. It lifts that from a healthy server after 25 minutes to six hours. To end it now, ${_core_state_role_controller_js__WEBPACK_IMPORTED_MODULE_5__/* .END_VOTE_ONLY */ .SB}.`;
+            return { code: 'node-tainted', message, hosts, strandsPods: (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_2__/* .listKeptOutByVoteOnly */ .E$)(workloads).length > 0 };
         }
         const owner = /^node\.kubernetes\.io\/\w+-pressure:/.test(taint) ? 'Kubernetes' : 'another client';
-        const message = `${effect} ${owner} has set the taint ${taint} since the drain. To see the Node's events, run ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWords */ .AD)('kubectl', 'describe', 'node', group[0]?.node ?? '')}.`;
+        const message = `${effect} ${owner} has set the taint ${taint} since the drain. To see the Node's events, run ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteWords */ .AD)('kubectl', 'describe', 'node', group[0]?.node ?? '')}.`;
         return { code: 'node-tainted', message, hosts };
     });
 }
@@ -34074,7 +34076,7 @@ class HostFacts {
         return ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(running, this.declaredVersion) &&
             this.service(this.host.role)?.guarded !== false &&
             !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(this.declaredVersion, this.#members.record?.haltedUpgrade) &&
-            !desired.cluster.hosts.some(({ hostsHeadscale }) => hostsHeadscale));
+            !this.host.headscale?.isInCluster);
     }
     get reasonForSteps() {
         if (this.#state.intent.rollsBack?.includes(this.name))
@@ -36827,13 +36829,13 @@ function splitTaints(all) {
 
 
 const THE_ROLE_CONTROLLER = 'the role controller of exadev.github_runner';
-const END_VOTE_ONLY = 'set github_runner_arc_role_controller_vote_only: false and deploy that with the playbook arc.yml';
+const END_VOTE_ONLY = 'set github_runner_arc_role_controller_vote_only: false and run the playbook arc.yml';
 function describeSwap(isStalled) {
     const { name, program } = _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_;
     const kubectl = (...words) => (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('kubectl', '-n', _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .PLATFORM_NAMESPACE */ .Gf, ...words);
     const next = isStalled
         ? `The controller is not running, and finishes or undoes the swap once it runs again. To see why, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
-        : `Let the controller finish or undo it. To see what it waits for, run ${kubectl('exec', `deploy/${name}`, '--', program, 'status')}.`;
+        : `Let the controller finish or undo it. To see what it waits for, run ${kubectl('exec', `deployment/${name}`, '--', program, 'status')}.`;
     return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next} If the swap cannot end, see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/reference/collection.md#give-up-a-swap')}.`;
 }
 
@@ -56530,12 +56532,9 @@ function checkLock({ members }, readings, { lock, now }) {
     if (readings.lock.state !== 'held')
         return [];
     if (lock.kind === 'known' && lock.value.isSwap) {
-        const isStalled = lock.value.expiresAt < now;
-        return [
-            isStalled
-                ? (0,fault/* error */.z3)('locked', [], (0,role_controller/* describeSwap */.X4)(true))
-                : (0,fault/* warning */.$e)('locked', [], (0,role_controller/* describeSwap */.X4)(false), { kind: 'wait' }),
-        ];
+        if (lock.value.expiresAt >= now)
+            return [(0,fault/* warning */.$e)('locked', [], (0,role_controller/* describeSwap */.X4)(false), { kind: 'wait' })];
+        return [(0,fault/* error */.z3)('locked', [], (0,role_controller/* describeSwap */.X4)(true))];
     }
     const message = 'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
     return [(0,fault/* warning */.$e)('locked', [], message, { kind: 'wait' }, operations_remedy/* STATUS */.XQ)];

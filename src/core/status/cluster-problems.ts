@@ -63,12 +63,9 @@ function checkLock({ members }: Facts, readings: ClusterReadings, { lock, now }:
   }
   if (readings.lock.state !== 'held') return [];
   if (lock.kind === 'known' && lock.value.isSwap) {
-    const isStalled = lock.value.expiresAt < now;
-    return [
-      isStalled
-        ? error('locked', [], describeSwap(true))
-        : warning('locked', [], describeSwap(false), { kind: 'wait' }),
-    ];
+    // The expiry is NaN if the swap's Lease has been deleted.
+    if (lock.value.expiresAt >= now) return [warning('locked', [], describeSwap(false), { kind: 'wait' })];
+    return [error('locked', [], describeSwap(true))];
   }
   const message =
     'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';

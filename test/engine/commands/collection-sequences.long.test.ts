@@ -152,7 +152,7 @@ class Sequence {
     if (isGreen) return this.#require(macs.controller.swap ? [] : this.#oracles.checkCluster(), first);
     this.#require(attempts > 0 ? [] : ['The advice does not lead to a green run.'], first);
     const failedAgents = Object.values(macs.agents).filter(({ state }) => state === 'failed');
-    if (speaksOfUnfinishedSwap(text)) {
+    if (speaksOfUnfinishedSwap(text) || text.includes('The swap is not finished')) {
       macs.finishSwap();
     } else if (asksToAcceptSwap(text)) {
       await this.#follow(await acceptSwap(macs, text), APPLY, pick, attempts - 1);

@@ -3,6 +3,7 @@
 import { VOTE_ONLY } from '#core/fleet/tools/collection.js';
 import type { Note } from '#core/operations/refusal.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { listTaints } from '#core/state/observed/cluster.js';
 import { valueOr } from '#core/state/observed/known.js';
 import { listKeptOutByVoteOnly } from '#core/state/pods/unschedulable.js';
 import type { Workloads } from '#core/state/pods/workloads.js';
@@ -19,9 +20,9 @@ export function gainedTaintNotes(
   expected: ReadonlyMap<HostFacts, readonly string[]>,
 ): readonly Note[] {
   const taintsOf = new Map(valueOr(workloads.nodes, []).map(({ name, taints }) => [name, taints.map(formatTaint)]));
-  const gained = [...expected].flatMap(([{ name, host }, before]) => {
+  const gained = [...expected].flatMap(([{ name, host, node: observed }, before]) => {
     const node = host.nodeName ?? name;
-    return listGainedTaints(before, taintsOf.get(node) ?? []).map((taint) => ({ name, node, taint }));
+    return listGainedTaints(before, taintsOf.get(node) ?? listTaints(observed)).map((taint) => ({ name, node, taint }));
   });
   return [...Map.groupBy(gained, ({ taint }) => taint)].map(([taint, group]) => {
     const hosts = group.map(({ name }) => name);

@@ -376,7 +376,7 @@ describe("the collection's Lease", () => {
     it('is waited for while the role controller works, and nobody is told to delete it', async () => {
       leave('fleet-role', 0);
       const { message } = await until(acquire('run 1', { lockTimeoutSeconds: 300 }));
-      expect(message).toContain('exec deploy/fleet-role -- /app/scripts/fleet-role.sh status');
+      expect(message).toContain('exec deployment/fleet-role -- /app/scripts/fleet-role.sh status');
       expect(message).not.toContain('delete');
       expect(cluster.progress[0]).toContain('Waiting for the role controller');
     });

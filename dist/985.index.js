@@ -26314,18 +26314,23 @@ function checkSwaps({ hosts, members, state, isAdopted }) {
     if (!wouldUndoSwap)
         return [];
     const roles = swapped.map(({ host, role }) => `${host.name} is ${(0,fleet/* withArticle */.vJ)(role)}`);
-    const edits = swapped.map(({ host, role }) => {
+    const isHalfway = members.voters.length > state.desired.cluster.servers.length;
+    const isBalanced = swapped.filter(({ role }) => role === 'server').length * 2 === swapped.length;
+    const accepted = isBalanced || isHalfway ? swapped : hosts.flatMap(withOtherRunningRole);
+    const edits = accepted.map(({ host, role }) => {
         const { file, line, text } = (0,role_edit/* roleEdit */.JU)(state.desired.cluster, host, role);
         const bootstrap = host.declaredBootstrap === true ? `, and move ${variables/* PREFIX */.H3}bootstrap to a server` : '';
         const location = file === null ? '' : ` (${file}:${line})`;
         return `${host.name}${location}: ${text}${bootstrap}`;
     });
-    const isHalfway = members.voters.length > state.desired.cluster.servers.length;
     const accept = isHalfway
-        ? `The swap is not finished, so run this again once ${(0,option_names/* commandFor */.Fw)('status')} shows the lock as free. If it does already, commit this edit`
+        ? `The swap is not finished, so run this again once ${(0,option_names/* commandFor */.Fw)('status')} shows the lock as free. If it does already, declare another server as an agent, and commit that with this edit`
         : 'To accept the swap, commit this edit';
     const message = `Roles were swapped outside fleet-role, probably by exadev.github_runner's role controller: ${roles.join(' and ')}. ${accept}: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
     return [{ code: 'swapped', message, hosts: swapped.map(({ host }) => host.name) }];
+}
+function withOtherRunningRole({ host, entry, desiredRole, runningRole: role, }) {
+    return role === null || role === desiredRole || entry.leaving ? [] : [{ host, role }];
 }
 function swappedRole({ host, entry, current, desiredRole, runningRole }) {
     if (host.eligible !== true || current === null || runningRole === desiredRole)

@@ -16,10 +16,10 @@ export class Oracles {
 
   constructor(macs: Macs) {
     this.#macs = macs;
-    const { cluster, lease } = macs;
+    const { cluster, lease, controller } = macs;
     cluster.actors.push(() => {
       if (lease.holder === cluster.renewingHolder) return;
-      if (lease.isForSwap || lease.stateFor('') === 'held') this.#leasedAt = cluster.now;
+      if (controller.swap !== undefined || lease.stateFor('') === 'held') this.#leasedAt = cluster.now;
     });
   }
 

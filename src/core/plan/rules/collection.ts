@@ -1,4 +1,4 @@
-import { type Role, withArticle } from '#core/fleet/fleet.js';
+import { type Host, type Role, withArticle } from '#core/fleet/fleet.js';
 import { roleEdit } from '#core/fleet/topology/role-edit.js';
 import { PREFIX } from '#core/fleet/variables.js';
 import { commandFor } from '#core/messages/option-names.js';
@@ -77,19 +77,32 @@ export function checkSwaps({ hosts, members, state, isAdopted }: Facts): readonl
   const wouldUndoSwap = swapped.some(({ host }) => target === null || host.name === target);
   if (!wouldUndoSwap) return [];
   const roles = swapped.map(({ host, role }) => `${host.name} is ${withArticle(role)}`);
-  const edits = swapped.map(({ host, role }) => {
+  // In the middle of a swap, the new server has joined and the old one has not left.
+  const isHalfway = members.voters.length > state.desired.cluster.servers.length;
+  // An unapplied move may cover one half of the swap. The other half alone would change the number of servers, so the
+  // edit then takes that move back too.
+  const isBalanced = swapped.filter(({ role }) => role === 'server').length * 2 === swapped.length;
+  const accepted = isBalanced || isHalfway ? swapped : hosts.flatMap(withOtherRunningRole);
+  const edits = accepted.map(({ host, role }) => {
     const { file, line, text } = roleEdit(state.desired.cluster, host, role);
     const bootstrap = host.declaredBootstrap === true ? `, and move ${PREFIX}bootstrap to a server` : '';
     const location = file === null ? '' : ` (${file}:${line})`;
     return `${host.name}${location}: ${text}${bootstrap}`;
   });
-  // In the middle of a swap, the new server has joined and the old one has not left.
-  const isHalfway = members.voters.length > state.desired.cluster.servers.length;
   const accept = isHalfway
-    ? `The swap is not finished, so run this again once ${commandFor('status')} shows the lock as free. If it does already, commit this edit`
+    ? `The swap is not finished, so run this again once ${commandFor('status')} shows the lock as free. If it does already, declare another server as an agent, and commit that with this edit`
     : 'To accept the swap, commit this edit';
   const message = `Roles were swapped outside fleet-role, probably by exadev.github_runner's role controller: ${roles.join(' and ')}. ${accept}: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
   return [{ code: 'swapped', message, hosts: swapped.map(({ host }) => host.name) }];
+}
+
+function withOtherRunningRole({
+  host,
+  entry,
+  desiredRole,
+  runningRole: role,
+}: HostFacts): readonly { host: Host; role: Role }[] {
+  return role === null || role === desiredRole || entry.leaving ? [] : [{ host, role }];
 }
 
 /** The role that an eligible host runs although neither the inventory nor fleet-role assigned it; otherwise null. */

@@ -45,6 +45,12 @@ describe("a swap by the collection's controller", () => {
     expect(plan.refusals[0]?.message).toContain('The swap is not finished');
   });
 
+  test('is accepted with three servers if an unapplied move has promoted the same agent', () => {
+    const moved = fleet({ ...ON, voter_eligible: true }, { n3: { node_role: 'agent' }, n4: SWAP.n4 });
+    const [{ message }] = planOf(before, moved, running(after)).refusals;
+    expect(message).toMatch(/edit: n2 \S+ \w+: agent; n3 \S+ \w+: server\. /);
+  });
+
   test('is accepted by that edit, which only updates the applied role', () => {
     const plan = planOf(
       before,

@@ -21210,7 +21210,7 @@ function gainedTaintNotes(workloads, expected) {
     const taintsOf = new Map((0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(workloads.nodes, []).map(({ name, taints }) => [name, taints.map(_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_4__/* .formatTaint */ .eh)]));
     const gained = [...expected].flatMap(([{ name, host, node: observed }, before]) => {
         const node = host.nodeName ?? name;
-        return (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .listGainedTaints */ .w)(before, taintsOf.get(node) ?? (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(observed)).map((taint) => ({ name, node, taint }));
+        return (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .listGainedTaints */ .w8)(before, taintsOf.get(node) ?? (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(observed)).map((taint) => ({ name, node, taint }));
     });
     return [...Map.groupBy(gained, ({ taint }) => taint)].map(([taint, group]) => {
         const hosts = group.map(({ name }) => name);
@@ -25924,7 +25924,7 @@ function buildWorkloadWait(facts, host) {
         wait = { ...wait, acceptsStranded: true };
     if (host.node?.unschedulable && !host.isCordonedByUs)
         wait = { ...wait, staysCordoned: true };
-    const gainedTaints = (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listGainedTaints */ .w)((0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listTaintsBefore */ .J)(facts, host), (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(host.node));
+    const gainedTaints = (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listGainedTaints */ .w8)((0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listTaintsBefore */ .Jf)(facts, host), (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(host.node));
     if (gainedTaints.length > 0)
         wait = { ...wait, gainedTaints };
     if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
@@ -36536,8 +36536,9 @@ function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   J: () => (/* binding */ listTaintsBefore),
-/* harmony export */   w: () => (/* binding */ listGainedTaints)
+/* harmony export */   Jf: () => (/* binding */ listTaintsBefore),
+/* harmony export */   c0: () => (/* binding */ keepsPodsOff),
+/* harmony export */   w8: () => (/* binding */ listGainedTaints)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
 /* harmony import */ var _observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55532);
@@ -36551,13 +36552,12 @@ const LAGGING = ['unschedulable', 'not-ready', 'unreachable'].map((name) => `nod
 function listTaintsBefore(facts, host) {
     return (0,_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).taints ?? (0,_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(host.node);
 }
+function keepsPodsOff(taint) {
+    const { key, effect } = (0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .parseTaint */ .kR)(taint);
+    return effect !== 'PreferNoSchedule' && !LAGGING.includes(key);
+}
 function listGainedTaints(before, taints) {
-    return taints.filter((taint) => {
-        const { key, effect } = (0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .parseTaint */ .kR)(taint);
-        if (effect === 'PreferNoSchedule' || LAGGING.includes(key))
-            return false;
-        return taint === _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .VOTE_ONLY */ .mQ || !(0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .includesTaint */ .yU)(before, taint);
-    });
+    return taints.filter((taint) => keepsPodsOff(taint) && (taint === _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .VOTE_ONLY */ .mQ || !(0,_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .includesTaint */ .yU)(before, taint)));
 }
 
 
@@ -45046,6 +45046,8 @@ var running_time = __webpack_require__(92432);
 var advice = __webpack_require__(28076);
 // EXTERNAL MODULE: ./lib/core/state/pods/fate.js
 var pods_fate = __webpack_require__(64966);
+// EXTERNAL MODULE: ./lib/core/state/restart/gained-taints.js
+var gained_taints = __webpack_require__(97133);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/api-outage.js
 var api_outage = __webpack_require__(18810);
 // EXTERNAL MODULE: ./lib/core/state/pods/baseline.js
@@ -45470,6 +45472,7 @@ async function listWorkflowPods(servers, own) {
 
 
 
+
 const RUNNER_POLL_SECONDS = 5;
 const EVICTION_POLL_SECONDS = 2;
 const REGISTER_SECONDS = 60;
@@ -45505,8 +45508,9 @@ async function drain(servers, node, mode, options) {
     else if (mode.takesCordon && state.cordon === 'foreign')
         result = await adoptCordon(servers, node, options.run);
     const { deletedPods } = nodeDrain;
-    if (state.taints.length > 0)
-        result = { ...result, taints: state.taints };
+    const taints = state.taints.filter(gained_taints/* keepsPodsOff */.c0);
+    if (taints.length > 0)
+        result = { ...result, taints };
     return deletedPods.length === 0 ? result : { ...result, deletedPods };
 }
 async function undoDrain(servers, node, before, reason, options) {
@@ -50606,7 +50610,7 @@ function listExpectedTaints({ view, steps, taintsAtDrain }) {
         if (!isReturned || !before?.node || host === undefined)
             continue;
         const added = own.flatMap((step) => (step.action === 'sync-taints' ? step.add : []));
-        expected.set(host, [...(0,gained_taints/* listTaintsBefore */.J)(start, before), ...(taintsAtDrain.get(name) ?? []), ...added]);
+        expected.set(host, [...(0,gained_taints/* listTaintsBefore */.Jf)(start, before), ...(taintsAtDrain.get(name) ?? []), ...added]);
     }
     return expected;
 }

@@ -18,11 +18,13 @@ export function listTaintsBefore(facts: Facts, host: HostFacts): readonly string
   return stateBeforeRestart(facts, host).taints ?? listTaints(host.node);
 }
 
-/** Those of `taints` that keep pods off a node. `VOTE_ONLY` always counts as new, because each restart prolongs it. */
+/** Whether the taint keeps pods off a node that is Ready and uncordoned. */
+export function keepsPodsOff(taint: string): boolean {
+  const { key, effect } = parseTaint(taint);
+  return effect !== 'PreferNoSchedule' && !LAGGING.includes(key);
+}
+
+/** `VOTE_ONLY` always counts as new, because each restart prolongs it. */
 export function listGainedTaints(before: readonly string[], taints: readonly string[]): readonly string[] {
-  return taints.filter((taint) => {
-    const { key, effect } = parseTaint(taint);
-    if (effect === 'PreferNoSchedule' || LAGGING.includes(key)) return false;
-    return taint === VOTE_ONLY || !includesTaint(before, taint);
-  });
+  return taints.filter((taint) => keepsPodsOff(taint) && (taint === VOTE_ONLY || !includesTaint(before, taint)));
 }

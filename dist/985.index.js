@@ -44630,6 +44630,7 @@ var poll = __webpack_require__(11699);
 
 
 
+
 const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.name' };
 const READY_FIELD = '.status.conditions[?(@.type=="Ready")].status';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -44752,7 +44753,7 @@ const NODES = (0,query/* query */.P)(['nodes'], {
     ready: READY_FIELD,
     cpu: '.status.allocatable.cpu',
     memory: '.status.allocatable.memory',
-    baseline: `.metadata.annotations.${BASELINE}`,
+    baseline: (0,table/* annotationField */.MX)(BASELINE),
 }, (cells) => ({
     name: cells.name,
     labels: (0,query/* json */.Pq)(cells.labels, {}),
@@ -44966,8 +44967,8 @@ const cordon_FIELDS = {
     labels: '.metadata.labels',
     ready: READY_FIELD,
     unschedulable: '.spec.unschedulable',
-    run: `.metadata.annotations.${CORDON}`,
-    takenOut: `.metadata.annotations.${TAKEN_OUT}`,
+    run: (0,table/* annotationField */.MX)(CORDON),
+    takenOut: (0,table/* annotationField */.MX)(TAKEN_OUT),
     managers: '.metadata.managedFields',
     taints: TAINTS,
 };
@@ -45083,8 +45084,8 @@ async function readPods(servers) {
 function baselineQuery(node) {
     const fields = {
         name: '.metadata.name',
-        baseline: `.metadata.annotations.${BASELINE}`,
-        before: `.metadata.annotations.${BEFORE_RESTART}`,
+        baseline: (0,table/* annotationField */.MX)(BASELINE),
+        before: (0,table/* annotationField */.MX)(BEFORE_RESTART),
     };
     return (0,query/* query */.P)((0,table/* selectNode */.XL)(node), fields, ({ baseline, before }) => parseBaseline(baseline) ?? (before === '' ? null : {}));
 }

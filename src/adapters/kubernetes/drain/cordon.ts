@@ -10,7 +10,7 @@ import { hasServerLabel } from '#core/state/pods/node-changes.js';
 import { formatTaint } from '#core/state/role-change/taints.js';
 import type { Servers } from '../kubectl/failover.js';
 import { json, type Query, query, runQuery } from '../kubectl/query.js';
-import { selectNode } from '../kubectl/table.js';
+import { annotationField, selectNode } from '../kubectl/table.js';
 import { CLEAR_RESTART_ANNOTATIONS, CORDON, parseTakenOut, TAKEN_OUT } from '../nodes/annotations.js';
 import { FIELD_MANAGER, patchNode } from '../nodes/patch-node.js';
 import { parseTaints, TAINTS } from '../nodes/taints.js';
@@ -46,8 +46,8 @@ const FIELDS = {
   labels: '.metadata.labels',
   ready: READY_FIELD,
   unschedulable: '.spec.unschedulable',
-  run: `.metadata.annotations.${CORDON}`,
-  takenOut: `.metadata.annotations.${TAKEN_OUT}`,
+  run: annotationField(CORDON),
+  takenOut: annotationField(TAKEN_OUT),
   managers: '.metadata.managedFields',
   taints: TAINTS,
 };

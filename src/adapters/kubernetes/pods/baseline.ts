@@ -10,7 +10,7 @@ import { despiteOutage } from '../kubectl/api-outage.js';
 import type { Servers } from '../kubectl/failover.js';
 import type { KubectlResult } from '../kubectl/kubectl.js';
 import { combine, type Query, query } from '../kubectl/query.js';
-import { selectNode } from '../kubectl/table.js';
+import { annotationField, selectNode } from '../kubectl/table.js';
 import { BASELINE, BEFORE_RESTART, CLEAR_RESTART_ANNOTATIONS, parseBaseline } from '../nodes/annotations.js';
 import { annotateNode } from '../nodes/patch-node.js';
 import type { StepOptions } from '../options.js';
@@ -47,8 +47,8 @@ export async function readPods(servers: Servers): Promise<Known<PodSnapshot>> {
 export function baselineQuery(node: string): Query<Baseline | null> {
   const fields = {
     name: '.metadata.name',
-    baseline: `.metadata.annotations.${BASELINE}`,
-    before: `.metadata.annotations.${BEFORE_RESTART}`,
+    baseline: annotationField(BASELINE),
+    before: annotationField(BEFORE_RESTART),
   };
   return query(
     selectNode(node),

@@ -36,6 +36,8 @@ export function readCommandLine(args: readonly string[]): Options | null {
   if (program.getOptionValue('remove') && operands.mode !== 'init')
     throw new UserError('Only the init command accepts --remove. To remove a node, delete it from the inventory.');
   const options = readGivenOptions(program);
+  // The Action's `false` is a box that is not ticked, and leaves the rollout to the inventory. Here it was typed.
+  if (options.rollout === 'false') options.rollout = 'none';
   if (rollout !== null) options.rollout = rollout;
   return { ...options, ...operands };
 }

@@ -136,7 +136,7 @@ describe('a command', () => {
     });
     expect(run).toMatchObject(refusal('"fleet-role apply --rollout"'));
     expect(await fleet.run('upgrade', { command: playbook })).toMatchObject(refusal('guards'));
-    expect(await fleet.run('apply', { intent: { rollout: true } })).toMatchObject(APPLIED);
+    expect(await fleet.run('apply', { intent: { rollout: 'servers' } })).toMatchObject(APPLIED);
     expect(fleet.summary.upgraded).toEqual(['n2']);
     expect(await fleet.run('upgrade', { command: playbook })).toMatchObject(APPLIED);
     expect(fleet.summary).toEqual({ ...FINISHED, upgraded: ALL });

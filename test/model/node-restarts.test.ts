@@ -51,7 +51,7 @@ describe('workloads that do not recover', () => {
   test('stop a rollout too, also when it is run again', async () => {
     const fleet = new MaintainedFleet(undefined, false);
     fleet.state = ['n2', 'n3'].reduce((state, name) => withMachine(state, name, { guarded: false }), fleet.state);
-    const intent = { rollout: true };
+    const intent = { rollout: 'servers' };
     for (const invocation of [breaking('n2'), {}])
       expect(await fleet.run('apply', { ...invocation, intent })).toMatchObject({ result: 'failed' });
     expect(fleet.summary).toMatchObject({ restarted: ['n2'], cordoned: [] });

@@ -150,7 +150,8 @@ export function checkStep({ step: { action }, machine: host, before, after }: Ef
   if (action === 'set-datastore-aside' && votersOf(before, 0).some(({ id }) => id === data?.member))
     throw new Violation('harm', `${name} moves the datastore of a voter`);
   const isServedByAll = votersOf(before, 0).every((voter) => voter.host !== host && isHealthy(before, 0, voter));
-  if (action === 'purge-keys' && before !== after && !(before.hasAgentToken && isServedByAll && data === null))
+  const losesServerToken = before.hasAgentToken && machineOf(before, host).systemd;
+  if (action === 'purge-keys' && before !== after && !(losesServerToken && isServedByAll && data === null))
     throw new Violation('harm', `${name} deletes an archive that may be needed`);
   if (action !== 'reset-cluster' || before === after) return;
   if (data !== null && identityOf(before, data.cluster) !== 0)

@@ -25,7 +25,7 @@ function start(how: string) {
   const run = (hooks = {}, ...ignorePreflight: string[]) =>
     how === 'restart'
       ? fleet.run('restart', { ...hooks, intent: { ignorePreflight } })
-      : fleet.run('apply', { ...hooks, intent: { rollout: true, rolloutAgents: true, ignorePreflight } });
+      : fleet.run('apply', { ...hooks, intent: { rollout: 'all', ignorePreflight } });
   return { fleet, run };
 }
 
@@ -133,7 +133,7 @@ test.each([
   ['continued', ['AS', 'SS', 'SA', 'SS', 'AA']],
   ['reverted', ['AA', 'SS', 'SS', 'SS', 'AA']],
 ])('a move with its rollout can be %s in one apply, wherever it was killed', { timeout: 300_000 }, async (_, next) => {
-  const intent = { rollout: true, rolloutAgents: true, ignorePreflight: ['version-skew'] };
+  const intent = { rollout: 'all', ignorePreflight: ['version-skew'] };
   for (let killedAt = 0; ; killedAt++) {
     const fleet = new MaintainedFleet(['AS', 'SS', 'SA', 'SS', 'AA'], false);
     fleet.state = withContainers(fleet.state, ['n2', 'n3', 'n4']);

@@ -74,6 +74,19 @@ export function checkAdvisedBackup(message: string, snapshotAt: (path: string) =
     throw new Violation('lost data', `the advised backup cannot be read by the advised release: ${message}`);
 }
 
+/** Throws if a demotion deletes the recorded backup, and only that can take a server back to its earlier release. */
+export function checkWayBackKept(
+  { step, machine, before, after }: Effect,
+  recorded: string | undefined,
+  snapshotAt: (path: string) => Snapshot | undefined,
+): void {
+  const [holder, path = ''] = JSON.parse(recorded ?? '{}').backup?.split(':') ?? [];
+  const written = snapshotAt(path)?.release;
+  if (step.action !== 'purge-keys' || before === after || holder !== machine || written === undefined) return;
+  if (votersOf(before, 0).some(({ host }) => formatOf(runningOn(before, host)) > formatOf(written)))
+    throw new Violation('lost data', `purge-keys ${machine} deletes the way back to ${written}`);
+}
+
 /** A backup is new for a release if it was saved while that was declared, and no server has got another one since. */
 export class Backups {
   #releases: readonly string[] = [];

@@ -68,6 +68,7 @@ import {
   checkNoMinorRollback,
   checkRolledBack,
   checkSkew,
+  checkWayBackKept,
   listOutdated,
 } from './upgrade-oracles.js';
 
@@ -271,6 +272,7 @@ export class World {
     // Once the cluster's data is gone, a new cluster may rightly be adopted.
     const wasAdopted = this.isAdopted && hasData(start);
     const before = this.history.inventory(this.#configMap?.commit);
+    const wayBack = this.#configMap?.wayBack;
     const assessed = await reassess(run.input);
     const first = mode === 'recover' ? assessed : await findReplacements(assessed, clients);
     // A dry run says nothing about a fleet that is still changing, or about a run that meets trouble.
@@ -310,6 +312,7 @@ export class World {
       judge(checkNamed, effect, start, this.inventory, followsApply ? UPGRADE : command);
       if (this.inventory.version !== undefined) {
         judge(checkSkew, effect, this.inventory);
+        judge(checkWayBackKept, effect, wayBack, (path) => this.snapshotAt(path));
         judge(checkNoMinorRollback, effect, this.inventory);
         if (isComparable) judge(checkRolledBack, effect, start, this.state);
         judge(checkInstallation, effect, followsApply, options.beforeStep !== undefined);
@@ -468,8 +471,9 @@ export class World {
 
 function requestOf(command: Command, { playbook }: RunOptions): Partial<Intent> & Pick<Intent, 'mode'> {
   if (command.kind !== 'maintenance') {
-    const { kind: mode, ...switches } = command;
-    return { mode, ...switches };
+    const { kind: mode, rollout, rolloutAgents, noRollout, ...switches } = command;
+    const requested = rolloutAgents ? 'all' : 'servers';
+    return { mode, ...switches, ...(rollout && { rollout: requested }), ...(noRollout && { rollout: 'none' }) };
   }
   const { mode, host = null, abandon = false, onlyOutdated = false, ignorePreflight = [] } = command;
   const settings = { host, abandon, onlyOutdated, ...(playbook && { command: 'a playbook', allowUnchanged: true }) };

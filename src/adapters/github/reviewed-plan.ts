@@ -3,7 +3,9 @@
 // up its own changes among those digests.
 
 import { messageOf } from '#core/messages/errors.js';
+import type { Note } from '#core/operations/refusal.js';
 import { showsRoleChange } from '#core/operations/step-properties.js';
+import { deletedKeysNotes } from '#core/plan/notes/former-servers.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
 import type { RunReport } from '#core/report/run-report.js';
 import type { Review } from '#core/state/cluster-state.js';
@@ -17,7 +19,7 @@ import { findMergedPullRequest, type MergeQuery } from './merged-pull-request.js
 // this record, so its format is fixed.
 const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w,]*) -->$/;
 
-/** The record of the role and membership changes that a pull request's plan shows. */
+/** The record of the role changes, membership changes and deletions that a pull request's plan shows. */
 export function recordPlan({ plan: { inventory, clusters }, unapplied }: RunReport, pullRequest: number): string {
   const { own = clusters, alternatives = [], awaitsReview = false } = (unapplied !== 'unknown' && unapplied) || {};
   const isReview = countsAsReview(own);
@@ -27,8 +29,15 @@ export function recordPlan({ plan: { inventory, clusters }, unapplied }: RunRepo
     ...clusters
       .filter(hasKnownChanges)
       .flatMap(({ cluster }) => (cluster.lostHosts ?? []).map((host) => digest(cluster.name, host, 'lost'))),
+    ...clusters.flatMap((plan) => digestDeletions(plan, plan.notes)),
+    ...(awaitsReview ? [] : alternatives).flatMap((plan) => digestDeletions(plan, deletedKeysNotes(plan.steps))),
   ];
   return `<!-- fleet-role plan v1 pull=${pullRequest} inventory=${digest(inventory)} changes=${[...new Set(digests)].join(',')} -->`;
+}
+
+function digestDeletions({ cluster }: ClusterPlan, shown: readonly Note[]): readonly string[] {
+  const hosts = shown.flatMap((note) => (note.code === 'data-loss' ? note.hosts : []));
+  return hosts.map((host) => digest(cluster.name, host, 'purge'));
 }
 
 /**

@@ -150,8 +150,9 @@ function listInputs(words: readonly string[]): readonly Setting[] {
 function toField([name, value]: Setting): readonly Setting[] {
   const field = FIELDS.get(name);
   if (field === undefined) return [];
+  if (name !== 'rollout') return [[field, value]];
   // `rollout` is a box, which stands for the value `all`.
-  return [[field, name === 'rollout' ? 'true' : value]];
+  return value === 'none' ? [] : [[field, 'true']];
 }
 
 function format(settings: readonly Setting[]): string {

@@ -67,11 +67,12 @@ export function isWritingCommand({ kind }: RemedyAction): boolean {
   return CHANGES_HOSTS[kind as FleetRoleCommand['kind']] === true;
 }
 
-/** The word that each switch adds to a command, in the order in which they are printed. */
+/** The words that each switch adds to a command, in the order in which they are printed. */
 const SWITCHES = {
   rollout: '--rollout',
   /** Set only together with `rollout`, to give `--rollout all`. */
   rolloutAgents: 'all',
+  noRollout: '--rollout none',
   forceUnreachable: '--force-unreachable',
   allowRollback: '--allow-rollback',
   onlyOutdated: '--only-outdated',
@@ -186,8 +187,8 @@ function listArguments(action: FleetRoleCommand): readonly string[] {
   if ('host' in action) words.push(action.host);
   if (action.kind === 'move') words.push(action.to);
   if (action.kind === 'recover' && action.snapshot !== undefined) words.push('--snapshot', action.snapshot);
-  for (const [name, word] of Object.entries(SWITCHES)) {
-    if (action[name as Switch]) words.push(word);
+  for (const [name, text] of Object.entries(SWITCHES)) {
+    if (action[name as Switch]) words.push(...text.split(' '));
   }
   if (action.ignorePreflight !== undefined) words.push('--ignore-preflight', action.ignorePreflight.join());
   return words;

@@ -40,7 +40,7 @@ export function forecastUpgrade(
 ): ClusterPlan | null {
   const { cluster, base } = input.desired;
   const isOffline = observed === null;
-  if (!cluster.valid || !cluster.settings?.upgradesOnApply || input.preview) return null;
+  if (!cluster.valid || !cluster.settings?.upgradesOnApply || input.preview || intent.rollout === 'none') return null;
   if (apply.refusals.length > 0 || (isOffline && base === null)) return null;
 
   const state = settle(planSteps(startingState(input, intent, observed)).end, input);

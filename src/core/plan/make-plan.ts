@@ -78,6 +78,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...(adoptionAwaits.length > 0 && { adoptionAwaits }),
     ...(forgets && { forgottenHosts }),
     ...(!isOffline && steps.length === 0 && { unconfirmed: findUnconfirmedHosts(facts) }),
+    ...(intent.rollout === 'none' && { postponesUpgrade: true }),
     base,
     ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),
     refusals,

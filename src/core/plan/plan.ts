@@ -38,6 +38,8 @@ export interface ClusterPlan {
    * see whether the hosts have guards, so it takes the newly named groups as a sign that this is the first apply.
    */
   readonly mayAdopt?: boolean;
+  /** The run restarts no node at its end, so it also leaves out the upgrade of `fleet_role_upgrade`. */
+  readonly postponesUpgrade?: boolean;
   /** Set if an apply cannot record the adoption: the servers whose guards are still not active after its steps. */
   readonly adoptionAwaits?: readonly string[];
   /** Set if `fleet-role rejoin` names a healthy voter, which needs no step: the name of that host. */

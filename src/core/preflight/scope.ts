@@ -3,6 +3,7 @@ import type { Host } from '#core/fleet/fleet.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import { APPLY, type FleetRoleCommand, type Switches } from '#core/operations/remedy.js';
+import { ROLLOUT_SWITCHES } from '#core/operations/rollout.js';
 import type { Step } from '#core/operations/step.js';
 import { displacesPods, isPrerequisite, restartsService, startsService } from '#core/operations/step-properties.js';
 import { isAboutToAdopt } from '#core/state/adoption.js';
@@ -150,8 +151,8 @@ export class Scope extends PlannedSteps {
 }
 
 function collectSwitches(intent: Intent): Switches {
-  const switches: { -readonly [Name in keyof Switches]: Switches[Name] } = {};
-  for (const name of ['rollout', 'rolloutAgents', 'forceUnreachable', 'allowRollback'] as const) {
+  const switches: { -readonly [Name in keyof Switches]: Switches[Name] } = { ...ROLLOUT_SWITCHES[intent.rollout] };
+  for (const name of ['forceUnreachable', 'allowRollback'] as const) {
     if (intent[name]) switches[name] = true;
   }
   if (intent.ignorePreflight?.length) switches.ignorePreflight = intent.ignorePreflight;

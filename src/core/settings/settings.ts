@@ -4,6 +4,7 @@ import { UserError } from '#core/messages/errors.js';
 import { manualLink } from '#core/messages/manual.js';
 import { byFrontEnd, option, optionNamed } from '#core/messages/option-names.js';
 import { COMMAND_INPUTS, commandNamed, MODES, type Mode, modesWhere } from '#core/operations/command-properties.js';
+import type { Rollout } from '#core/operations/rollout.js';
 import { formatList } from '#core/text/lists.js';
 import {
   createInputReader,
@@ -69,8 +70,7 @@ export interface Settings {
   readonly checkName: string | null;
   /** Posts the plan as a comment on the pull request. */
   readonly comment: boolean;
-  /** Which nodes an apply restarts to activate pending changes. `declared` leaves it to the inventory. */
-  readonly rollout: 'declared' | 'none' | 'servers' | 'all';
+  readonly rollout: Rollout;
   readonly drain: (typeof DRAIN_MODES)[number];
   /** The label selector of the GitHub Actions runner pods, whose jobs a drain waits for. */
   readonly runnerSelector: string;
@@ -100,9 +100,10 @@ export interface Settings {
  */
 export function readSettings(readInput: (name: string) => string): Settings {
   const { text, line, choice, boolean } = createInputReader(readInput);
-  const readRollout = (): Settings['rollout'] => {
+  const readRollout = (): Rollout => {
     const value = text('rollout');
     if (value === 'all' || value === 'none') return value;
+    // A workflow passes `false` for a box that is not ticked.
     return boolean('rollout', false, 'true, false, all or none') ? 'servers' : 'declared';
   };
   const readReviewRequirement = (): Settings['requireReviewedPlan'] =>

@@ -2,6 +2,7 @@ import type { Role } from '#core/fleet/fleet.js';
 import type { AnsibleRun } from '#core/fleet/tools/ansible-run.js';
 import type { Mode } from '#core/operations/command-properties.js';
 import type { MaintenanceMode, NodeBeforeRestart } from '#core/operations/restart-record.js';
+import type { Rollout } from '#core/operations/rollout.js';
 import type { Desired } from './desired.js';
 import type { Observation } from './observed/observation.js';
 import type { RecoveryRequest } from './recovery/request.js';
@@ -27,20 +28,15 @@ export interface Intent {
   readonly recovery?: RecoveryRequest;
   /** Set only for `restart` and `upgrade`, and selects their planner. `drain` and `uncordon` do not set it. */
   readonly maintenance?: MaintenanceRequest;
-
-  // --- The rollout. `rolloutScope` combines these three with the inventory's setting.
-
-  /** `rollout: servers` or `all`: restart the outdated nodes one at a time, except agents that only lack guards. */
-  readonly rollout: boolean;
-  /** `rollout: all`: also restart agents whose guards are not active. */
-  readonly rolloutAgents?: boolean;
-  /** Roll out nothing, whatever else asks for it. Set by `rollout: none`, and after a failure. */
-  readonly skipsRollout?: boolean;
+  /** `rolloutScope` combines this with the inventory's setting. */
+  readonly rollout: Rollout;
 
   // --- What the operator allows
 
   /** When set, only the role and membership changes that it includes are allowed. */
   readonly review?: Review | undefined;
+  /** The hosts whose archive a demotion may delete. Absent if no check or prompt has preceded the run. */
+  readonly announcedDeletions?: readonly string[] | undefined;
   /** Whether a drain waits for runner jobs, evicts them at once, or is skipped. */
   readonly drain: 'wait' | 'evict' | 'none';
   /** How long such a wait may take. */
@@ -121,7 +117,7 @@ export type Withdrawal = { readonly hosts: readonly string[] } & (
 
 /** The role and membership changes that count as reviewed. */
 export interface Review {
-  includes(cluster: string, host: string, change: Role | 'nobody' | 'lost'): boolean;
+  includes(cluster: string, host: string, change: Role | 'nobody' | 'lost' | 'purge'): boolean;
   /** A sentence that says why any other change counts as unreviewed. */
   readonly reason: string;
   /** A manual run would need no review. */

@@ -4,6 +4,8 @@
 import { isOnRunner, terminalOptions } from '#adapters/github/logger.js';
 import type { Logger } from '#core/messages/logger.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
+import type { Step } from '#core/operations/step.js';
+import { deletedKeysNotes } from '#core/plan/notes/former-servers.js';
 import type { Block, Retry } from '#core/report/block.js';
 import { buildDocument } from '#core/report/document.js';
 import { withCodeReference } from '#core/report/formats/code-reference.js';
@@ -42,9 +44,9 @@ export function createOutput(options: Options, logger: Logger, retry: Retry): Ou
   const reportOptions = { host: options.host ?? null, retry, checkAndMarkShown: createRepeatDetector() };
 
   // The prelude is the plan as it is shown before the first change: at the prompt, or else when the run begins.
-  let isPreludeShown = false;
+  let prelude: RunReport | undefined;
   const renderPrelude = (report: RunReport): string => {
-    isPreludeShown = true;
+    prelude = report;
     const plan = { ...report, dryRun: true, isFinished: true };
     const blocks = isVerbose ? buildDocument(plan) : buildTerminalReport(plan, { ...reportOptions, precedesRun: true });
     return `\n${render(withCodeReference(blocks, reportOptions.checkAndMarkShown))}\n`;
@@ -64,9 +66,17 @@ export function createOutput(options: Options, logger: Logger, retry: Retry): Ou
       hasShownPhase = true;
       view.phaseEnd?.(...args);
     },
+    step(step) {
+      // A run that first has to restore the API plans the rest, and so a deletion, only after the prelude.
+      const [warning] = deletedKeysNotes([step]);
+      const isSame = ({ action, host }: Step): boolean => action === step.action && host === step.host;
+      if (warning === undefined || prelude?.plan.clusters.some(({ steps }) => steps.some(isSame))) return;
+      view.tick(null);
+      logger.warning(warning.message);
+    },
     begin(report) {
       // A recovery that is confirmed by an option prints its own plan.
-      if (isPreludeShown || COMMANDS[report.plan.mode].run === 'recovery') return;
+      if (prelude !== undefined || COMMANDS[report.plan.mode].run === 'recovery') return;
       view.tick(null);
       process.stdout.write(`${renderPrelude(report)}\n`);
     },

@@ -16,6 +16,10 @@ test.each<[RemedyAction, string]>([
   [APPLY, 'the workflow (`mode: apply`)'],
   [{ kind: 'rejoin', host: 'büro 2' }, 'the workflow (`mode: rejoin`, `host: büro 2`)'],
   [
+    { ...APPLY, noRollout: true },
+    'the workflow (`mode: apply`) with `rollout: none` under `with:` in the workflow file',
+  ],
+  [
     { ...APPLY, rollout: true, rolloutAgents: true, forceUnreachable: true, ignorePreflight: ['a', 'b'] },
     'the workflow (`mode: apply`, `rollout: true`, `force: true`, `ignore-preflight: a,b`)',
   ],

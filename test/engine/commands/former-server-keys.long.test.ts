@@ -1,30 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { powerOff, reconnect } from '../../model/events.js';
 import { start, withMachine, withNode } from '../../model/fleet.js';
+import { ownerOf } from './demoting-owner.js';
 import { flat } from './five-hosts.js';
-import { failing, isGreen, textOf, upgradingOwner } from './upgrading-owner.js';
+import { failing, isGreen, textOf } from './upgrading-owner.js';
 
-async function ownerOf(macs, { hasAgentToken = true, servers = 3 } = {}) {
-  const owner = await upgradingOwner({ macs, servers, setUp: (state) => ({ ...state, hasAgentToken }) });
-  await owner.on.nightly();
-  const { operator, session } = owner;
-  const swap = (server, agent) => () => {
-    operator.declare('agent', server);
-    operator.declare('server', agent);
-  };
-  const steps = [];
-  const record = (inject = (_step) => undefined) => ({
-    inject: (step) => {
-      steps.push(`${step.action} ${step.host}`);
-      return inject(step);
-    },
-  });
-  return { ...owner, swap, steps, record, keysOn: (name) => session.state.machines[name].demoted };
-}
-
-describe.each([true, false])('on Macs: %s', (macs) => {
+describe('under systemd', () => {
   test('with an agent token, a demotion deletes the keys after a snapshot and before the agent starts', async () => {
-    const owner = await ownerOf(macs);
+    const owner = await ownerOf(false);
     const { plan, apply } = await owner.merge(owner.swap('mini3', 'mini4'), owner.record());
     expect(textOf(plan)).toContain('permanently deletes the CA keys, the datastore and the snapshots on mini3');
     expect(textOf(plan) + textOf(apply)).not.toContain('keys stay');
@@ -41,7 +24,7 @@ describe.each([true, false])('on Macs: %s', (macs) => {
   });
 
   test('a terminal announces and reports the deletion, also in a move of the only server', async () => {
-    const { swap, operator, session, keysOn } = await ownerOf(macs, { servers: 1 });
+    const { swap, operator, session, keysOn } = await ownerOf(false, { servers: 1 });
     swap('mini1', 'mini2')();
     await operator.commit();
     expect(flat(await session.run('apply --dry-run'))).toMatch(/permanently deletes .* on mini1/);
@@ -51,25 +34,17 @@ describe.each([true, false])('on Macs: %s', (macs) => {
 
   // If the leaving server runs k3s's etcd controller, another one annotates the Node only after it has got the Lease.
   test('the keys are deleted although k3s has not confirmed the removal on the Node yet', async () => {
-    const owner = await ownerOf(macs);
+    const owner = await ownerOf(false);
     const beforeStep = (state, { action, host }) =>
       action === 'settle' && host === 'mini3' ? withNode(state, host, { previouslyRemoved: false }) : state;
     await owner.merge(owner.swap('mini3', 'mini4'), { beforeStep });
     expect(owner.keysOn('mini3')).toBe('purged');
   });
 
-  test('without one, the archive stays, and the plan says only that', async () => {
-    const owner = await ownerOf(macs, { hasAgentToken: false });
-    const { plan, apply } = await owner.merge(owner.swap('mini3', 'mini4'));
-    for (const job of [plan, apply]) expect(textOf(job)).toContain('The CA keys stay on mini3');
-    expect(textOf(plan)).not.toMatch(/deletes|agent token/);
-    expect(owner.keysOn('mini3')).toBe(true);
-  });
-
   test.each(['set-datastore-aside', 'prepare-service', 'purge-keys'])(
     'after %s has failed, the agent does not start until the next run has saved a snapshot and deleted the keys',
     async (action) => {
-      const owner = await ownerOf(macs);
+      const owner = await ownerOf(false);
       const { apply } = await owner.merge(owner.swap('mini3', 'mini4'), failing(action, 'mini3'));
       expect(isGreen(apply)).toBe(false);
       expect(owner.session.state.machines.mini3.agent).not.toBe('runs');
@@ -80,7 +55,7 @@ describe.each([true, false])('on Macs: %s', (macs) => {
   );
 
   test('the plan that gives up a dead server announces the deletion at its return', async () => {
-    const owner = await ownerOf(macs);
+    const owner = await ownerOf(false);
     owner.operator.happen(powerOff, 'mini2');
     const { plan } = await owner.merge(() => owner.session.run('move mini2 mini4 --lost'));
     expect(textOf(plan)).toContain('The first apply that reaches mini2 again permanently deletes');
@@ -90,7 +65,7 @@ describe.each([true, false])('on Macs: %s', (macs) => {
   });
 
   test('the revert of a failed move announces the deletion on the server that it demotes', async () => {
-    const owner = await ownerOf(macs);
+    const owner = await ownerOf(false);
     await owner.merge(owner.swap('mini3', 'mini4'), failing('start-service', 'mini3'));
     const { plan } = await owner.merge(owner.swap('mini4', 'mini3'));
     expect(textOf(plan)).toMatch(/permanently deletes .* on mini4/);
@@ -98,7 +73,7 @@ describe.each([true, false])('on Macs: %s', (macs) => {
   });
 
   test('the archive stays if another server dies during the demotion', async () => {
-    const owner = await ownerOf(macs);
+    const owner = await ownerOf(false);
     const beforeStep = (state, { action, host }) =>
       action === 'confirm-removed' && host === 'mini3' ? powerOff(state, 'mini2') : state;
     await owner.merge(owner.swap('mini3', 'mini4'), { beforeStep });
@@ -107,10 +82,20 @@ describe.each([true, false])('on Macs: %s', (macs) => {
   });
 
   test('the archive stays on a machine that has no record of this cluster', async () => {
-    const owner = await ownerOf(macs);
+    const owner = await ownerOf(false);
     await owner.merge(owner.swap('mini3', 'mini4'), failing('set-datastore-aside', 'mini3'));
     owner.operator.happen(withMachine, 'mini3', { written: null });
     expect(textOf(await owner.on.manual({ mode: 'apply' }))).toContain('The CA keys stay on mini3');
+    expect(owner.keysOn('mini3')).toBe(true);
+  });
+});
+
+describe.each([true, false])('on Macs: %s', (macs) => {
+  test('without an agent token, the archive stays, and the plan says only that', async () => {
+    const owner = await ownerOf(macs, { hasAgentToken: false });
+    const { plan, apply } = await owner.merge(owner.swap('mini3', 'mini4'));
+    for (const job of [plan, apply]) expect(textOf(job)).toContain('The CA keys stay on mini3');
+    expect(textOf(plan)).not.toMatch(/deletes|agent token/);
     expect(owner.keysOn('mini3')).toBe(true);
   });
 
@@ -130,6 +115,14 @@ describe.each([true, false])('on Macs: %s', (macs) => {
     expect(owner.keysOn('mini3')).toBe('purged');
     expect(await session.run('purge-keys mini3')).toContain('Nothing to do');
   });
+});
+
+test('a Mac keeps the server token, and so its archive', async () => {
+  const owner = await ownerOf(true);
+  const { plan, apply } = await owner.merge(owner.swap('mini3', 'mini4'));
+  for (const job of [plan, apply]) expect(textOf(job)).toContain('The CA keys stay on mini3');
+  expect(textOf(plan)).not.toContain('delete');
+  expect([isGreen(apply), owner.keysOn('mini3')]).toEqual([true, true]);
 });
 
 test('a plan that has no state record says that the apply may delete the keys', async () => {

@@ -90,6 +90,26 @@ describe('after init', { timeout: 120_000 }, () => {
     expect((await restartsOf(session, 'apply')).restarted).toEqual(minis(5));
   });
 
+  test.each(['--no-rollout', '--rollout false'])('%s restarts no node, whatever the inventory says', async (words) => {
+    const session = await macs('    fleet_role_upgrade: true\n    github_runner_cluster_k3s_version: v1.33.7-k3s3\n');
+    await session.run('init --no-workflow --no-observe');
+    session.commit();
+    const { restarted, screen } = await restartsOf(session, `apply ${words}`);
+    expect(restarted, screen).toEqual([]);
+    expect(screen).not.toMatch(/drained|Upgrade/);
+    expect(new Set((await restartsOf(session, 'apply')).restarted)).toEqual(new Set(minis(1, 2, 3, 4, 5)));
+  });
+
+  test('--no-rollout says that it has left the upgrade', async () => {
+    const session = await macs('    fleet_role_upgrade: true\n    github_runner_cluster_k3s_version: v1.33.6-k3s1\n');
+    await session.run('init --no-workflow --no-observe');
+    session.commit();
+    await session.run('apply');
+    session.shell('sed -i.bak s/v1.33.6-k3s1/v1.33.7-k3s3/ inventory.yml; rm inventory.yml.bak');
+    session.commit();
+    expect((await restartsOf(session, 'apply --no-rollout')).screen).toContain('is left to the next apply');
+  });
+
   test('a failed promotion restarts no other node', async () => {
     const session = await initialised();
     declare(session, 'mini1', 'node_role: agent');

@@ -36,6 +36,13 @@ testIncidents({
     ['SSSA', { ...CONTAINERS, guarded: false }],
     runWith({ kind: 'apply', rollout: true }, 'drain', (state) => events.crashLoop(state, 'n4', 'agent')),
   ],
+  'the demotion of the server that has saved the snapshot for a minor upgrade': [
+    ['SSSA', { ...UPGRADING, agentToken: true }],
+    release('v1.35.4+k3s1'),
+    apply,
+    declare({ n2: 'agent', n4: 'server' }),
+    apply,
+  ],
   'a killed restart': ['SSSA', run({ kind: 'maintenance', mode: 'restart' }, 'await-ready')],
   'a killed restart whose server dies': [
     'SSSA',

@@ -39,7 +39,7 @@ export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps 
   if (leftDown.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
   // An apply that only adds agents may leave a dead server down. A rollout needs every server, so it is left to the
   // apply that replaces or reaches that server.
-  const intent = { ...facts.state.intent, skipsRollout: true };
+  const intent = { ...facts.state.intent, rollout: 'none' } as const;
   const withoutRollout = new Facts({ ...facts.state, intent }, facts.rules);
   const others = hosts
     .filter((host) => !leftDown.includes(host))

@@ -54,7 +54,7 @@ export interface NextApply {
  */
 export function asPlainApply({ desired, observed, intent }: ClusterState): ClusterState {
   const { maintenance: _, ...withoutMaintenance } = intent;
-  const options = { allowRollback: false, forceUnreachable: false, skipsRollout: true };
+  const options = { allowRollback: false, forceUnreachable: false, rollout: 'none' } as const;
   const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined, review: undefined } as const;
   return { desired, observed: { ...observed, done: [] }, intent: { ...withoutMaintenance, ...options, ...run } };
 }

@@ -28,7 +28,7 @@ export function listPossibleRestarts(current: ClusterState, simulated?: Simulate
   if (!facts.members.isApiUp) return steps.length > 0 ? namesOf(cluster.hosts) : [];
 
   // A plain apply is simulated without its rollout, which would restart the nodes that are outdated at its end.
-  const atEnd = new Facts({ ...end, intent: { ...end.intent, skipsRollout: current.intent.skipsRollout === true } });
+  const atEnd = new Facts({ ...end, intent: { ...end.intent, rollout: current.intent.rollout } });
   const outdated = atEnd.hosts.filter(({ pendingActivation }) => pendingActivation !== null);
   const impact = computeImpact(facts, steps);
   const restarted = new Set([...impact.restarted, ...namesOf(outdated)]);

@@ -5,6 +5,7 @@ import { commandFor } from '#core/messages/option-names.js';
 import { changesHosts } from '#core/operations/command-properties.js';
 import type { Note } from '#core/operations/refusal.js';
 import { APPLY, FORCED_APPLY, quoteCommands, STATUS } from '#core/operations/remedy.js';
+import { requestsRollout } from '#core/operations/rollout.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { findAbsence, isGivenUp } from '#core/state/lost-hosts/absence.js';
@@ -102,7 +103,7 @@ function describeSkippedAgent(facts: Facts, host: HostFacts, observation: Unreac
     const isAutomatic = upgradesOnApply(facts) && !isHalted(facts, host.declaredVersion);
     sentences.push(isAutomatic ? `The first apply that reaches it restarts it with ${release}.` : byHand);
   }
-  if (facts.state.intent.rollout) sentences.push(`Repeat the rollout ${when}.`);
+  if (requestsRollout(facts.state.intent.rollout)) sentences.push(`Repeat the rollout ${when}.`);
   return sentences.join(' ');
 }
 

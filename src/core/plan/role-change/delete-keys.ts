@@ -1,17 +1,19 @@
 import type { Step } from '#core/operations/step.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
-import { hasAgentToken } from '#core/state/purge-keys.js';
+import { losesServerToken } from '#core/state/purge-keys.js';
+import { mayHoldWayBack } from '#core/state/upgrade/way-back.js';
 import { snapshotFirst } from '../etcd/snapshot.js';
 import { step } from '../host-plan.js';
 
-// A demoted server has the CA keys and an archive of its datastore, which a privileged job could read. If the agents
-// join with the server token, a job on any of them can fetch those keys anyway, and the archive is kept as a backup.
-// If they have a token of their own, the demotion deletes both before it starts the agent.
+// A demoted server has the CA keys and an archive of its datastore, which a privileged job could read. The demotion
+// deletes both before it starts the agent, if that keeps the keys from such a job, if the operator was shown the
+// deletion, and if the cluster can do without the archive.
 
 /** Empty if the archive stays. A resumed demotion has no snapshot of its own yet, so it saves one. */
 export function deleteKeysSteps(facts: Facts, host: HostFacts): readonly Step[] {
-  if (!hasAgentToken(facts) || !isDemotedMember(facts, host) || !isDataSafeElsewhere(facts)) return [];
+  if (!losesServerToken(facts, host) || facts.state.intent.announcedDeletions?.includes(host.name) === false) return [];
+  if (!isDemotedMember(facts, host) || !isDataSafeElsewhere(facts) || mayHoldWayBack(facts, host)) return [];
   return [
     ...snapshotFirst(facts, `The datastore on ${host.name} is about to be deleted.`),
     step(host, { action: 'purge-keys' }, "A job on an agent must not find the cluster's keys."),
@@ -31,11 +33,10 @@ function isDemotedMember({ members, state }: Facts, host: HostFacts): boolean {
   return host.desiredRole === 'agent' && isPlanned && wasRemoved && host.current?.clusterId === members.identity;
 }
 
-/** The way back from an unfinished upgrade may be a snapshot in the archive. */
 function isDataSafeElsewhere({ members, hosts }: Facts): boolean {
   const hasRemainingServer = hosts.some(
     ({ isHealthyVoter, desiredRole }) => isHealthyVoter && desiredRole === 'server',
   );
   const isEtcdHealthy = members.healthyVoters.length === members.all.length;
-  return hasRemainingServer && isEtcdHealthy && members.record?.maintenance === undefined;
+  return hasRemainingServer && isEtcdHealthy;
 }

@@ -138,6 +138,6 @@ export function withRollback(state: ClusterState, names: readonly string[]): Clu
   return {
     ...state,
     desired: { ...state.desired, hosts },
-    intent: { ...intent, skipsRollout: true, rollsBack: names },
+    intent: { ...intent, rollsBack: names },
   };
 }

@@ -100,7 +100,7 @@ function explainVersionChange(report: RunReport, plan: ClusterPlan): string | nu
 }
 
 function describeVersionChanges(
-  { cluster: { settings, isEnabled }, notes, basis }: ClusterPlan,
+  { cluster: { settings, isEnabled }, notes, basis, postponesUpgrade }: ClusterPlan,
   changes: readonly VersionChange[],
   versions: string,
   isObserved: boolean,
@@ -120,6 +120,7 @@ function describeVersionChanges(
   const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
   if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
     return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
+  if (settings?.upgradesOnApply && postponesUpgrade) return `The upgrade (${versions}) is left to the next apply.`;
   if (settings?.upgradesOnApply)
     return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
   return `The k3s version (${versions}) is left to ${commandFor('upgrade')}.`;

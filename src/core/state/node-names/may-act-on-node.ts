@@ -1,3 +1,4 @@
+import { requestsRollout } from '#core/operations/rollout.js';
 import type { DesiredHost } from '../desired.js';
 import { pendingActivation } from '../restart/rollout.js';
 import { isNodeOperation } from '../run-kind.js';
@@ -29,7 +30,10 @@ function isRewind({ state: { intent } }: NameSources): boolean {
 /** The operator has asked for a rollout, or the host has a change that the run activates with a restart. */
 function mayRestartInRollout(sources: NameSources, entry: DesiredHost): boolean {
   const { state } = sources;
-  return state.intent.rollout || pendingActivation(state, entry.host.role, sources.observationOf(entry)) !== null;
+  return (
+    requestsRollout(state.intent.rollout) ||
+    pendingActivation(state, entry.host.role, sources.observationOf(entry)) !== null
+  );
 }
 
 /** The command is `restart`, `upgrade`, `drain` or `uncordon`, and applies to every host or to this one. */

@@ -1,5 +1,6 @@
 import type { Role } from '#core/fleet/fleet.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
+import type { Rollout } from '#core/operations/rollout.js';
 import type { ClusterState } from '../cluster-state.js';
 import type { ReachedHost } from '../observed/host.js';
 import { valueOr } from '../observed/known.js';
@@ -9,15 +10,16 @@ import { valueOr } from '../observed/known.js';
 
 type RunSettings = Pick<ClusterState, 'desired' | 'intent'>;
 
-/** Whether the run restarts outdated nodes. `servers` leaves out the agents that only lack active guards. */
-export function rolloutScope({ desired, intent }: RunSettings): 'none' | 'servers' | 'all' {
-  if (intent.skipsRollout) return 'none';
+/** Which outdated nodes the run restarts. */
+export function rolloutScope({ desired, intent }: RunSettings): Exclude<Rollout, 'declared'> {
+  // Whatever broke one node would probably break the next, so a rollout ends at the first failure.
+  if (intent.rollout === 'none' || intent.failedHosts !== undefined || intent.rollsBack !== undefined) return 'none';
   // The inventory's setting concerns an apply and its plan. A repair must not restart other nodes, or wait for that.
   const { run, report } = COMMANDS[intent.mode];
   const isDeclared =
     desired.cluster.settings?.rollsOut === true && run === 'apply' && ['proposal', 'change'].includes(report);
-  if (isDeclared || intent.rolloutAgents) return 'all';
-  return intent.rollout ? 'servers' : 'none';
+  if (isDeclared) return 'all';
+  return intent.rollout === 'declared' ? 'none' : intent.rollout;
 }
 
 /** What this run's rollout has to activate on a node that keeps its role, such as `guards`; null if nothing. */

@@ -21,6 +21,19 @@ export function recordedWayBack(facts: Facts): WayBack {
   return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
 }
 
+/**
+ * Whether the owner may need a snapshot on this host to undo an upgrade: while one is unfinished, while a node runs a
+ * halted release, and after one that the servers cannot undo in place. A new snapshot is no substitute, because the old
+ * release could not read it.
+ */
+export function mayHoldWayBack(facts: Facts, { name }: HostFacts): boolean {
+  const { maintenance, wayBack } = facts.members.record ?? {};
+  const versions = facts.hosts.flatMap(({ nodeVersion }) => nodeVersion || []);
+  if (maintenance !== undefined || versions.some((each) => isHalted(facts, each))) return true;
+  if (!wayBack?.backup?.startsWith(`${name}:/`)) return false;
+  return versions.some((each) => !mayGoBackInPlace(each, wayBack.release, true));
+}
+
 /** Earlier releases of fleet-role stored only the backup, so the release is taken from a node that is not finished. */
 function readEarlierFormat(facts: Facts): WayBack {
   const { snapshot = null, active, pending = [] } = currentMaintenance(facts) ?? {};

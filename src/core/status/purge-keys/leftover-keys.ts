@@ -2,6 +2,7 @@ import { purgeKeys } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
+import { isManifest } from '#core/state/purge-keys.js';
 import { listOf, namesOf } from '#core/text/lists.js';
 import { type Fault, warning } from '../fault.js';
 
@@ -16,7 +17,7 @@ export function checkLeftoverKeys({ hosts }: Facts, { keys }: StatusEvidence, is
   const hostsWithKeys: HostFacts[] = [];
   for (const host of hosts) {
     const found = keys.get(host.name);
-    if (found?.kind === 'known' && found.value.paths.length > 0) hostsWithKeys.push(host);
+    if (found?.kind === 'known' && !found.value.paths.every(isManifest)) hostsWithKeys.push(host);
     // Only a host that has been a server records the cluster ID.
     const wasServer = host.current?.clusterId != null;
     if (found?.kind === 'unknown' && wasServer) {

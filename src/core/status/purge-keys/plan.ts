@@ -8,6 +8,7 @@ import { commandFor } from '#core/messages/option-names.js';
 import type { Note, Refusal } from '#core/operations/refusal.js';
 import { APPLY, remedyOf, STATUS } from '#core/operations/remedy.js';
 import type { Step } from '#core/operations/step.js';
+import { wayBackNotes } from '#core/plan/notes/former-servers.js';
 import { type ClusterPlan, emptyPlan } from '#core/plan/plan.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -40,7 +41,7 @@ export function planPurge(name: string, facts: Facts, status: ClusterStatus, evi
     steps.unshift({ action: 'snapshot', host: server.name, why: `The data on ${name} may be the latest backup.` });
   return {
     ...empty,
-    notes,
+    notes: [...facts.hosts.flatMap((host) => (host.name === name ? wayBackNotes(facts, host) : [])), ...notes],
     steps: steps.map((step, index) => ({ ...step, number: index + 1, voters: null, state: 'to-come' })),
   };
 }

@@ -9,7 +9,7 @@ import type { AssessOptions } from '#engine/reconcile/assess/assess.js';
 import type { Fleets } from '#engine/revisions/read-fleets.js';
 import type { Io } from '../invocation/io.js';
 
-export type CommitRules = Pick<AssessOptions, 'mayBeSuperseded' | 'isPush' | 'reviewRequirement'>;
+export type CommitRules = Pick<AssessOptions, 'mayBeSuperseded' | 'isPush' | 'findPullRequest' | 'reviewRequirement'>;
 
 const OUTSIDE_WORKFLOW = unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
 
@@ -21,8 +21,9 @@ export function chooseCommitRules(settings: Settings, event: RunContext, io: Io,
   const isPush = io.env.GITHUB_EVENT_NAME === 'push';
   const isOnlyForMerges = settings.requireReviewedPlan === 'merges';
   const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
-  if (!isApply || !settings.requireReviewedPlan || isExempt) return { mayBeSuperseded, isPush };
+  const rules = { mayBeSuperseded, isPush, findPullRequest: access === 'writes' ? io.findReview : undefined };
+  if (!isApply || !settings.requireReviewedPlan || isExempt) return rules;
   const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
   const listEarlierRuns = isPush ? io.listEarlierRuns : undefined;
-  return { mayBeSuperseded, isPush, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
+  return { ...rules, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
 }

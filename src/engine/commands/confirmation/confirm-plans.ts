@@ -4,7 +4,12 @@
 import { UserError } from '#core/messages/errors.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Step } from '#core/operations/step.js';
-import { changesRole, confirmationKey, isDisruptive } from '#core/operations/step-properties.js';
+import {
+  changesRole,
+  confirmationKey,
+  isDisruptive,
+  listHostsOfSelectedSteps,
+} from '#core/operations/step-properties.js';
 import { failed, OK } from '#core/operations/step-result.js';
 import { workAfterSuccess } from '#core/plan/apply/pending-work.js';
 import { isConverged } from '#core/plan/next-steps.js';
@@ -66,6 +71,12 @@ function hasNothingToRecord(assessment: Assessment): boolean {
   // A rejoin that leaves work to an apply does not record its commit.
   if (rejoinTarget(intent) !== null && !isConverged(facts.state)) return true;
   return intent.relation === 'same' && isSameWork(storedWork(facts), workAfterSuccess(facts, input.baseCommit));
+}
+
+/** A deletion that the operator was not shown is left out, so that the demotion can finish without it. */
+export function withConfirmedDeletions(assessment: Assessment, steps: readonly Step[]): Assessment {
+  const announcedDeletions = listHostsOfSelectedSteps(steps, ['purge-keys']);
+  return { ...assessment, intent: { ...assessment.intent, announcedDeletions } };
 }
 
 /** Confirming a step on a host also covers unforeseen steps there of the same or a lower impact. */

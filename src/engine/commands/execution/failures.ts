@@ -1,5 +1,6 @@
 import { byFrontEnd, commandFor } from '#core/messages/option-names.js';
 import { type FleetRoleCommand, quoteCommands, type Switches } from '#core/operations/remedy.js';
+import { ROLLOUT_SWITCHES } from '#core/operations/rollout.js';
 import type { Failure } from '#core/report/run-report.js';
 import { describeStep } from '#core/report/step-descriptions.js';
 import { SAME_COMMAND } from '#core/report/summary/unfinished-run.js';
@@ -21,9 +22,7 @@ export function describeRepeat(context: CommandContext): string {
 function findOwnCommand({ event: { mode }, settings }: CommandContext): FleetRoleCommand | null {
   const { host, rollout, ignorePreflight, forceUnreachable, allowRollback, abandon } = settings;
   if (settings.command !== null) return null;
-  const rolloutAgents = rollout === 'all';
-  let switches: Switches = { forceUnreachable, allowRollback, abandon };
-  if (rollout === 'servers' || rolloutAgents) switches = { ...switches, rollout: true, rolloutAgents };
+  let switches: Switches = { ...ROLLOUT_SWITCHES[rollout], forceUnreachable, allowRollback, abandon };
   if (ignorePreflight.length > 0) switches = { ...switches, ignorePreflight };
   switch (mode) {
     case 'apply':

@@ -17,7 +17,7 @@ import type { ApplyResult } from '#engine/reconcile/executor/apply-options.js';
 import type { RunFailure } from '#engine/reconcile/executor/ending.js';
 import { applyCluster } from '#engine/reconcile/executor/execute.js';
 import { isFullyBlocked, planWithPreflight } from '#engine/reconcile/preflight/run-checks.js';
-import { confirmPlans, limitToConfirmed } from '../confirmation/confirm-plans.js';
+import { confirmPlans, limitToConfirmed, withConfirmedDeletions } from '../confirmation/confirm-plans.js';
 import { type CommandContext, createReport } from '../invocation/context.js';
 import type { FleetAccess } from './clients.js';
 import { adviseRetry, describeRepeat, toFailure } from './failures.js';
@@ -131,15 +131,17 @@ function executeCluster(run: FleetRun, assessment: Assessment, index: number): P
   const clients = access.clients((waitsFor, waitLimit) => io.progress(report, { waitsFor, waitLimit }));
   const wasConfirmed = io.confirm !== undefined;
   const shownEarlier = run.options.confirmedSteps?.[index];
-  const limit = limitToConfirmed(shownEarlier ?? plans[index]?.steps ?? [], { hasStarted: shownEarlier !== undefined });
+  const shown = shownEarlier ?? plans[index]?.steps ?? [];
+  const limit = limitToConfirmed(shown, { hasStarted: shownEarlier !== undefined });
+  const asConfirmed = (each: Assessment): Assessment => (wasConfirmed ? withConfirmedDeletions(each, shown) : each);
   return io.during('Checking the cluster', () =>
-    applyCluster(assessment, {
+    applyCluster(asConfirmed(assessment), {
       ...clients,
       runCommand: run.options.runCommand,
       checkSteps: wasConfirmed ? limit : undefined,
       signal: io.signal,
       retryTimeoutSeconds: settings.stepTimeout,
-      assess: (input) => access.assess(input, clients),
+      assess: async (input) => asConfirmed(await access.assess(input, clients)),
       progress(plan, change) {
         report = () => buildReport({ ...run, plans: plans.with(index, plan()) });
         io.progress(report, { change });

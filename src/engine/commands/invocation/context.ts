@@ -70,12 +70,9 @@ function createInputs(settings: Settings, event: RunContext, io: Io, { head, bas
 }
 
 export function createIntent(settings: Settings, run: Pick<Intent, 'mode' | 'head' | 'repository'>, io: Io): Intent {
-  const { rollout } = settings;
   return {
     ...run,
-    rollout: rollout === 'servers' || rollout === 'all',
-    rolloutAgents: rollout === 'all',
-    skipsRollout: rollout === 'none',
+    rollout: settings.rollout,
     host: settings.host,
     drain: settings.drain,
     drainTimeoutSeconds: settings.drainTimeout,

@@ -51,5 +51,5 @@ export function selectForNodeOperation(context: CommandContext): CommandContext 
     const names = formatList(requested.map(({ desired }) => desired.cluster.name));
     throw new UserError(`fleet-role does not manage ${names}. Set fleet_role_enabled: true and apply it first.`);
   }
-  return { ...context, inputs, intent: { ...context.intent, skipsRollout: true, forceUnreachable: false } };
+  return { ...context, inputs, intent: { ...context.intent, rollout: 'declared', forceUnreachable: false } };
 }

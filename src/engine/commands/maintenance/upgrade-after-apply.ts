@@ -21,8 +21,8 @@ import type { CommandContext } from '../invocation/context.js';
 /** The plan of each cluster's upgrade, by the cluster's name. Null if a refusal of the apply leaves it unknown. */
 type Upgrades = ReadonlyMap<string, ClusterPlan | null>;
 
-export function upgradesAnyCluster({ inputs }: CommandContext): boolean {
-  return inputs.some(({ desired }) => desired.cluster.settings?.upgradesOnApply);
+export function upgradesAnyCluster({ inputs, intent }: CommandContext): boolean {
+  return intent.rollout !== 'none' && inputs.some(({ desired }) => desired.cluster.settings?.upgradesOnApply);
 }
 
 export async function applyAndUpgrade(

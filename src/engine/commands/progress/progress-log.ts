@@ -3,6 +3,7 @@
 // does not look stuck.
 
 import type { Logger } from '#core/messages/logger.js';
+import { deletedKeysNotes } from '#core/plan/notes/former-servers.js';
 import { wrap } from '#core/report/formats/paragraph.js';
 import { describeStep } from '#core/report/step-descriptions.js';
 import type { ProgressView } from './progress.js';
@@ -23,6 +24,7 @@ export function createStepLog(logger: Logger, columns?: number): ProgressView {
       // Only the operator's command has enough output to be worth folding.
       const isFolded = step.action === 'run-command';
       logger.group(null);
+      for (const { message } of deletedKeysNotes([step])) print(() => logger.info(`Warning: ${message}`));
       print(() => (isFolded ? logger.group(line) : logger.info(line)));
     },
   };

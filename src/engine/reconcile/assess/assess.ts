@@ -16,17 +16,26 @@ import { renewsRecord, retargetsRecord } from '#core/plan/restart/maintenance/ma
 import type { Intent } from '#core/state/cluster-state.js';
 import { type Desired, hostsToContact } from '#core/state/desired.js';
 import { Facts } from '#core/state/facts.js';
+import type { HostFacts } from '#core/state/host-facts.js';
 import { isDeclaredLost } from '#core/state/lost-hosts/declared-lost.js';
 import { known, valueOr } from '#core/state/observed/known.js';
 import type { LastAppliedRecord } from '#core/state/observed/last-applied-record.js';
 import type { Observation } from '#core/state/observed/observation.js';
+import { losesServerToken } from '#core/state/purge-keys.js';
+import { namesOf } from '#core/text/lists.js';
 import type { Clients } from '../clients.js';
 import { withJoinUrlProbes } from '../join-urls/endpoints.js';
 import { findWithdrawal } from '../lost-hosts/reverted-edit.js';
 import { observe, readLastApplied } from '../observe/observe-cluster.js';
 import { applyRecordedHistory, type HistoryOptions } from './base-commit.js';
 import { type Ancestry, findAncestry } from './read-git-history.js';
-import { findReviewedChanges, type ReviewRequirement, reviewNoChange } from './review.js';
+import {
+  type FindPullRequest,
+  findAnnouncedDeletions,
+  findReviewedChanges,
+  type ReviewRequirement,
+  reviewNoChange,
+} from './review.js';
 import { findSupersession } from './supersession.js';
 
 /** An observed cluster, with the base commit adjusted to its last-applied record. */
@@ -39,6 +48,8 @@ export interface Assessment {
 export interface AssessOptions extends Clients, HistoryOptions {
   /** Set if the role changes must have been reviewed. */
   readonly reviewRequirement?: ReviewRequirement | undefined;
+  /** Set in a workflow of the fleet repository. */
+  readonly findPullRequest?: FindPullRequest | undefined;
   /** The head is the commit of a workflow's event, and the fleet branch must still have its inventory. */
   readonly mayBeSuperseded?: boolean;
   /** A push has started the run, so it is unattended. */
@@ -112,6 +123,10 @@ export async function assess(
   let { review } = intent;
   if (applied?.removedName) review = reviewNoChange(applied.removedName, reviewRequirement);
   else if (reviewRequirement) review = await findReviewedChanges(input, record, reviewRequirement, options);
+  const { findPullRequest } = options;
+  const announcedDeletions =
+    findPullRequest &&
+    (await findAnnouncedDeletions(input, record, listDemoted(facts), { ...options, findPullRequest }));
   return {
     input,
     observed: { ...observed, leader },
@@ -124,8 +139,17 @@ export async function assess(
       withdrawal,
       supersession,
       review,
+      announcedDeletions,
     },
   };
+}
+
+/** The hosts on which a demotion could delete an archive. Looking up the review of each costs requests. */
+function listDemoted(facts: Facts): readonly string[] {
+  const wasServer = (host: HostFacts): boolean => host.isMember || host.node?.hasServerMetadata === true;
+  return namesOf(
+    facts.hosts.filter((host) => host.desiredRole === 'agent' && wasServer(host) && losesServerToken(facts, host)),
+  );
 }
 
 /** Empty if the inventory is invalid by itself, because no other base commit would change that. */

@@ -25,11 +25,11 @@ export function compareWithHead(cluster: Cluster, read: (cluster: Cluster) => un
 
 /**
  * The origin among the first parents of `tip`, followed by the later commits up to `tip`. Empty without a history.
- * @param since an earlier commit that does not match the head.
+ * @param since an earlier commit that does not match the head, or else how many commits to search.
  */
 export async function findOrigin(
   tip: string,
-  since: string,
+  since: string | number,
   matchesHead: MatchesHead,
   { repository }: History,
 ): Promise<readonly string[]> {

@@ -17,11 +17,13 @@ import type { Review } from '#core/state/cluster-state.js';
 import type { LastAppliedRecord } from '#core/state/observed/last-applied-record.js';
 import { compareWithHead, findOrigin, type History, type MatchesHead } from './origin.js';
 
+/** Finds the pull request that brought in the first of these commits. The others follow it, up to the head. */
+export type FindPullRequest = (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
+
 export interface ReviewRequirement {
   /** `require-reviewed-plan: merges`: a direct push and a manual run need no review. */
   readonly isOnlyForMerges: boolean;
-  /** Finds the pull request that brought in the first of these commits. The others follow it, up to the head. */
-  readonly findPullRequest: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
+  readonly findPullRequest: FindPullRequest;
   /** Absent in a manual run, which the operator starts in order to retry. */
   readonly listEarlierRuns?: ListEarlierRuns | undefined;
 }
@@ -38,6 +40,8 @@ interface Search extends History, Pick<ReviewRequirement, 'findPullRequest'> {
 
 /** Reads one thing that a cluster declares about a host. */
 type Declaration = (cluster: Cluster, host: string) => unknown;
+
+const MAX_COMMITS = 1000;
 
 const hostIn = (cluster: Cluster, name: string): Host | undefined => cluster.hosts.find((host) => host.name === name);
 const declaredRole = (cluster: Cluster, host: string): Role | 'nobody' => hostIn(cluster, host)?.role ?? 'nobody';
@@ -63,9 +67,8 @@ export async function findReviewedChanges(
 ): Promise<Review> {
   const { cluster, hosts } = input.desired;
   const { commit: head, inventory } = fleets.head;
-  const { removed = [], commits: unfinished = [], deferred = [] } = record?.pending ?? {};
-  const recorded = [...unfinished.toReversed(), input.baseCommit ?? head, ...removed.map(({ commit }) => commit)];
-  const search = { fleets, repository, findPullRequest, earlier: recorded.filter((commit) => commit !== head) };
+  const deferred = record?.pending?.deferred ?? [];
+  const search = { fleets, repository, findPullRequest, earlier: listEarlierCommits(input, record, head) };
   const ofHead = await findPullRequest([head], inventory);
   const accepted = new Set<string>();
   const reasons = new Set<string>();
@@ -125,6 +128,48 @@ export async function findReviewedChanges(
   };
 }
 
+/**
+ * The hosts among `demoted` whose archive the run may delete, whether or not the workflow requires a review. A check
+ * predicts the deletion from a state record, which may be outdated, and the owner relies on what it has said.
+ */
+export async function findAnnouncedDeletions(
+  input: PlanInput,
+  record: LastAppliedRecord | null,
+  demoted: readonly string[],
+  history: Omit<Search, 'earlier'>,
+): Promise<readonly string[]> {
+  const { cluster } = input.desired;
+  const { commit: head, inventory } = history.fleets.head;
+  const search = { ...history, earlier: listEarlierCommits(input, record, head) };
+  const announced: string[] = [];
+  try {
+    for (const host of demoted) {
+      const matchesHead = compareWithHead(cluster, (each) => declaredRole(each, host), history.fleets);
+      let ofOrigin = await findReviewOfEdit([matchesHead], search);
+      // A lost server is demoted at its return, when the edit has long been applied.
+      if (record?.pending?.deferred.includes(host))
+        ofOrigin ??= await findReviewOfOrigin(head, MAX_COMMITS, matchesHead, search);
+      const reviews = [await history.findPullRequest([head], inventory), ...(ofOrigin ? [ofOrigin] : [])];
+      const hasNoCheck = reviews.every(({ isDirectPush }) => isDirectPush);
+      if (hasNoCheck || reviews.some((each) => each.includes(cluster.name, host, 'purge'))) announced.push(host);
+    }
+  } catch (error) {
+    // The history could not be fetched. The demotion goes on, and keeps the archive.
+    if (!(error instanceof UserError)) throw error;
+  }
+  return announced;
+}
+
+function listEarlierCommits(
+  { baseCommit }: PlanInput,
+  record: LastAppliedRecord | null,
+  head: string,
+): readonly string[] {
+  const { removed = [], commits: unfinished = [] } = record?.pending ?? {};
+  const recorded = [...unfinished.toReversed(), baseCommit ?? head, ...removed.map(({ commit }) => commit)];
+  return recorded.filter((commit) => commit !== head);
+}
+
 /** Traces the first of the declarations that an earlier commit does not share with the head. Null if there is none. */
 async function findReviewOfEdit(comparisons: readonly MatchesHead[], search: Search): Promise<OriginReview | null> {
   for (const matchesHead of comparisons) {
@@ -139,7 +184,7 @@ async function findReviewOfEdit(comparisons: readonly MatchesHead[], search: Sea
 
 async function findReviewOfOrigin(
   tip: string,
-  since: string,
+  since: string | number,
   matchesHead: MatchesHead,
   search: Search,
 ): Promise<OriginReview | null> {

@@ -66,8 +66,7 @@ export class RunView {
   get state(): ClusterState {
     let state = stateOf(this.#assessment);
     const { failures, failedHosts } = this.#outcome;
-    // Whatever broke one node would probably break the next, so a rollout ends at the first failure.
-    if (failures.length > 0) state = { ...state, intent: { ...state.intent, skipsRollout: true, failedHosts } };
+    if (failures.length > 0) state = { ...state, intent: { ...state.intent, failedHosts } };
     if (this.rollback === null) return state;
     const { hosts, upgrade } = this.rollback;
     return upgrade ? { ...state, intent: { ...state.intent, revertsUpgrade: upgrade } } : withRollback(state, hosts);

@@ -119,7 +119,7 @@ function isRestartRequested(evidence: Evidence): boolean {
   // The command is `restart` or `upgrade`. Without a HOST argument, it covers every host.
   if (intent.maintenance !== undefined) return (intent.host ?? entry.host.name) === entry.host.name;
   // Otherwise only a rollout restarts a server: with `--rollout`, or with `fleet_role_rollout` in the inventory.
-  if (intent.rollout) return true;
+  if (intent.rollout !== 'declared') return intent.rollout !== 'none';
   return desired.cluster.settings?.rollsOut === true && needsRollout(evidence);
 }
 

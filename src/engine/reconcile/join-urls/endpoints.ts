@@ -21,7 +21,7 @@ const ENDPOINT_RETRY_SECONDS = 10;
 const ANY_INTENT: Intent = {
   mode: 'drift',
   host: null,
-  rollout: false,
+  rollout: 'declared',
   drain: 'none',
   drainTimeoutSeconds: 0,
   forceUnreachable: false,

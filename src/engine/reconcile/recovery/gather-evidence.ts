@@ -54,7 +54,7 @@ export async function assessRecovery(
   }
   // The pods of a stopped server cannot be evicted, and an outage is no time for optional restarts. Here,
   // `allow-rollback` concerns the cluster's data, and does not permit a stale commit.
-  const overrides = { drain: 'none', skipsRollout: true, allowRollback: false } as const;
+  const overrides = { drain: 'none', rollout: 'declared', allowRollback: false } as const;
   return { ...assessment, request, intent: { ...assessment.intent, ...overrides, recovery: request } };
 }
 

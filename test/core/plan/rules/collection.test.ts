@@ -109,7 +109,7 @@ test('an agent container with an old join URL is reported, and recreated only by
     steps: [],
     notes: [{ code: 'restart-pending', hosts: ['n4'] }],
   });
-  expect(stepsOf(planOf(fleet(ON), fleet(ON), observed, { rollout: true }))).toEqual([
+  expect(stepsOf(planOf(fleet(ON), fleet(ON), observed, { rollout: 'servers' }))).toEqual([
     'drain n4',
     'record-node n4',
     'restart-service n4',

@@ -311,7 +311,7 @@ const CASES: readonly Case[] = [
     change: 'SA SS',
     hosts: 'n1',
     fleet: machine('n1', { guarded: false }),
-    intent: { rollout: false },
+    intent: { rollout: 'declared' },
   },
   {
     code: 'plan-differs',

@@ -143,7 +143,7 @@ test('a name without any second source is a conflict only once a step may use it
   const fleet = { nodes: UNRELATED, network: 'mesh', reports: { n5: null }, passwords: { n4: 'other' } } as const;
   expect(conflictsOf(fleet)).toEqual([]);
   expect(conflictsOf({ ...fleet, change: 'SS SS SS A- AA' })).toEqual(['n4 unconfirmed']);
-  expect(conflictsOf({ ...fleet, intent: { rollout: true } })).toEqual(['n4 unconfirmed']);
+  expect(conflictsOf({ ...fleet, intent: { rollout: 'servers' } })).toEqual(['n4 unconfirmed']);
 });
 
 test('an unreachable host is tied by its address before its name', () => {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Job, type JobOptions, OnGitHub } from '../../../docs/on-github.js';
-import { adopted, MACS } from '../../../docs/samples/samples.js';
+import { adopted, INVENTORY, MACS } from '../../../docs/samples/samples.js';
 import { markdownOf } from '../../../helpers/check-text.js';
 import { pushEvent } from '../../../helpers/events.js';
 import { MERGE_METHODS } from '../../../helpers/merges.js';
@@ -10,6 +10,7 @@ import { powerOff, reconnect } from '../../../model/events.js';
 
 // Random sequences of pull requests, merges, direct pushes and failed applies. The role changes that a merge makes are
 // those of its last check, or it stops before any change. The check is read as a reviewer reads it, from its text.
+// A demotion deletes an archive only if the check of a merged pull request has said so.
 // `upgrade-sequences.long.test.ts` does the same for restarts and versions.
 //
 // FLEET_ROLE_RUNS=N plays the seeds 1 to N, and `-t 'seed 7$'` selects one of them.
@@ -45,6 +46,9 @@ class RoleSequence {
   /** The role in which each host has last run. */
   readonly #roles = new Map<string, string>();
 
+  /** The hosts whose deletion the check of a merge has shown, or that a direct push may have demoted. */
+  readonly #mayPurge = new Set<string>();
+
   constructor(on: OnGitHub) {
     this.on = on;
     this.#readRoleChanges();
@@ -54,7 +58,10 @@ class RoleSequence {
     const { on } = this;
     this.history.push(JSON.stringify(turn));
     on.github.indexLag = turn.indexLag;
+    // A check cannot see a token that is newer than its state record.
+    if (turn.pick % 3 === 0) on.session.state = { ...on.session.state, hasAgentToken: true };
     if (turn.action === 'push') {
+      for (const host of HOSTS) this.#mayPurge.add(host);
       const before = on.sha('main');
       await this.#edit(turn, index);
       on.session.commit();
@@ -103,6 +110,8 @@ class RoleSequence {
     this.#open.delete(branch);
     this.history.push(`  merge of ${branch}`);
     const isCurrent = base === on.sha('main');
+    for (const [sentence] of markdownOf(last.check).matchAll(/[^.\n]*permanently deletes[^.]*/g))
+      for (const host of sentence.match(/mini\d/g)) this.#mayPurge.add(host);
     const { check, changes, steps } = await this.#apply(turn, (options) => on.merge(branch, turn.method, options));
     const story = `${this.history.join('\n')}\n\n${last.check.summary.split('<details')[0]}\n${check.summary.split('<details')[0]}`;
     const shown = listShown(last);
@@ -130,9 +139,11 @@ class RoleSequence {
     const sleeper = HOSTS[pick % HOSTS.length];
     let steps = 0;
     if (fault === 'asleep') session.state = powerOff(session.state, sleeper);
+    const purged: string[] = [];
     const { check } = await start({
-      inject(_step, index) {
+      inject({ action, host }, index) {
         steps++;
+        if (action === 'purge-keys') purged.push(host);
         if (index === pick && fault === 'cancelled') process.listeners('SIGINT').at(-1)('SIGINT');
         return index === pick && fault === 'failed step' ? 'fail' : undefined;
       },
@@ -140,6 +151,11 @@ class RoleSequence {
     if (fault === 'asleep') session.state = reconnect(session.state, sleeper);
     const changes = this.#readRoleChanges();
     this.history.push(`  apply: ${check.conclusion} [${changes}] ${check.title}`);
+    expect(
+      purged.filter((host) => !this.#mayPurge.has(host)),
+      this.history.join('\n'),
+    ).toEqual([]);
+    if (check.conclusion === 'success') this.#mayPurge.clear();
     return { check, changes, steps };
   }
 
@@ -156,11 +172,13 @@ class RoleSequence {
 // In seed 8, a pull request with an old check is merged after a cancelled apply.
 const seeds = [...new Set([8, ...Array.from({ length: propertyRuns(3) }, (_, index) => index + 1)])];
 
-test.each(seeds)(
-  'a merge makes the role changes of its last check, or none: seed %i',
+const FLEETS = { Macs: MACS, systemd: { inventory: INVENTORY.replaceAll(/node(?=\d)/g, 'mini'), prefix: 'mini' } };
+
+test.each(Object.keys(FLEETS).flatMap((fleet) => seeds.map((seed) => [fleet, seed])))(
+  'a merge makes the role changes of its last check, or none: %s, seed %i',
   { timeout: 240_000 },
-  async (seed) => {
-    const sequence = new RoleSequence(await OnGitHub.of(await adopted(MACS)));
+  async (fleet, seed) => {
+    const sequence = new RoleSequence(await OnGitHub.of(await adopted(FLEETS[fleet])));
     await sequence.on.push();
     const sample = await fc.sample(turns, { seed, numRuns: 8, plugins: [fc.unbiased()] });
     // The checks of the first two pull requests grow old.

@@ -52,7 +52,7 @@ test.each<[string, string, StepAction, Scenario?]>([
     'a stop of a healthy voter during a rollout',
     'n3',
     { action: 'stop-service', role: 'server' },
-    { intent: { rollout: true } },
+    { intent: { rollout: 'servers' } },
   ],
   ['a fence of a healthy voter', 'n3', { action: 'write-role', role: 'nobody' }],
   ['a restart without a rollout', 'n3', { action: 'restart-service', role: 'server' }],

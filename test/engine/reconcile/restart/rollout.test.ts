@@ -9,7 +9,7 @@ import { withMachines } from '../../../model/recover.js';
 import { fleetOf } from '../../../model/run.js';
 import { runOnModel, withHost } from '../../../model/support.js';
 
-const intent = { rollout: true };
+const intent = { rollout: 'servers' };
 
 test.each([
   { name: 'one etcd server', change: ['SS', 'AA'], setUp: (state) => state },

@@ -51,7 +51,7 @@ export function asUpgradeAfterApply(intent: Intent, clusters: readonly string[])
     timeoutSeconds: 0,
     ansibleRun: null,
   };
-  return { ...intent, mode: 'upgrade', maintenance, skipsRollout: true, forceUnreachable: false };
+  return { ...intent, mode: 'upgrade', maintenance, rollout: 'declared', forceUnreachable: false };
 }
 
 /** Why only the operator may begin or continue this upgrade; empty if an apply may. */

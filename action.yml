@@ -46,7 +46,7 @@ inputs:
     description: "Connect to the hosts and plan from their current state. Ignored for pull requests from forks."
     default: "false"
   rollout:
-    description: "Which nodes an apply restarts at its end, one at a time. With all, it restarts every node whose guards, container or join URL await a restart. With true, it leaves out agents that only lack active guards. With none, it restarts no node. The default, false, does not turn the rollout off: it means all if fleet_role_rollout is true, and none otherwise."
+    description: "Which nodes an apply restarts at its end, one at a time. With all, it restarts every node whose guards, container or join URL await a restart. With true, it leaves out agents that only lack active guards. With none, it restarts no node, not even for fleet_role_upgrade. The default, false, leaves the choice to the inventory. On the command line, --no-rollout means none."
     default: "false"
   drain:
     description: "How to drain a node before stopping it: wait (let runner jobs and Kubernetes Jobs finish), evict (interrupt them) or none."

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, etcd, a running Docker Engine,
-# and Kubernetes, act, actionlint, gh, sops and the runner's Node.js from conda-forge (with micromamba). Also raises the
-# inotify limit.
+# and Kubernetes, act, actionlint, gh, sops, a newer Ansible and the runner's Node.js from conda-forge (with micromamba).
+# Also raises the inotify limit.
 # Safe to run again: it does only what is missing. Needs root, or sudo without a password.
 set -euo pipefail
 
@@ -16,6 +16,8 @@ TOOLS=/opt/fleet-role-tools
 MAC_TOOLS=/opt/fleet-role-mac
 # The Node.js with which GitHub's runner starts the Action. .ci/run passes it to the tests.
 RUNNER_TOOLS=/opt/fleet-role-runner
+# conda-forge's newest ansible-core, beside Debian's. test/conformance compares with both.
+ANSIBLE_TOOLS=/opt/fleet-role-ansible
 # Debian 12 has only Compose 1 and etcd 3.4. The binaries of the next release run here as they are.
 NEXT_SUITE=trixie
 ETCD_VERSION=3.5.16
@@ -62,6 +64,7 @@ install_conda_packages() {
   conda_prefix "$TOOLS" --no-deps "${CONDA_PACKAGES[@]}"
   conda_prefix "$MAC_TOOLS" --no-deps bash=4.4.18
   conda_prefix "$RUNNER_TOOLS" nodejs=24.16.0
+  conda_prefix "$ANSIBLE_TOOLS" ansible-core=2.20.3
   for name in act actionlint gh sops; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
 }
 

@@ -800,6 +800,8 @@ __webpack_require__.d(__webpack_exports__, {
 var github_logger = __webpack_require__(64800);
 // EXTERNAL MODULE: ./lib/core/operations/command-properties.js
 var command_properties = __webpack_require__(79785);
+// EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
+var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/core/report/document.js + 2 modules
 var report_document = __webpack_require__(28075);
 // EXTERNAL MODULE: ./lib/core/report/formats/code-reference.js
@@ -1035,6 +1037,7 @@ var terminal_prompt = __webpack_require__(97860);
 
 
 
+
 function reserveStdout() {
     const write = process.stdout.write.bind(process.stdout);
     process.stdout.write = (...args) => Reflect.apply(process.stderr.write, process.stderr, args);
@@ -1046,9 +1049,9 @@ function render(blocks) {
 function createOutput(options, logger, retry) {
     const isVerbose = options.verbose === 'true' || options.measure === 'true' || (0,github_logger/* isOnRunner */.qf)();
     const reportOptions = { host: options.host ?? null, retry, checkAndMarkShown: createRepeatDetector() };
-    let isPreludeShown = false;
+    let prelude;
     const renderPrelude = (report) => {
-        isPreludeShown = true;
+        prelude = report;
         const plan = { ...report, dryRun: true, isFinished: true };
         const blocks = isVerbose ? (0,report_document/* buildDocument */.a7)(plan) : buildTerminalReport(plan, { ...reportOptions, precedesRun: true });
         return `\n${render((0,code_reference/* withCodeReference */.T)(blocks, reportOptions.checkAndMarkShown))}\n`;
@@ -1067,8 +1070,16 @@ function createOutput(options, logger, retry) {
             hasShownPhase = true;
             view.phaseEnd?.(...args);
         },
+        step(step) {
+            const [warning] = (0,former_servers/* deletedKeysNotes */.XC)([step]);
+            const isSame = ({ action, host }) => action === step.action && host === step.host;
+            if (warning === undefined || prelude?.plan.clusters.some(({ steps }) => steps.some(isSame)))
+                return;
+            view.tick(null);
+            logger.warning(warning.message);
+        },
         begin(report) {
-            if (isPreludeShown || command_properties/* COMMANDS */.Lo[report.plan.mode].run === 'recovery')
+            if (prelude !== undefined || command_properties/* COMMANDS */.Lo[report.plan.mode].run === 'recovery')
                 return;
             view.tick(null);
             process.stdout.write(`${renderPrelude(report)}\n`);

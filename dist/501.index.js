@@ -643,8 +643,8 @@ __webpack_require__.d(__webpack_exports__, {
   a9: () => (/* binding */ withoutHosts)
 });
 
-// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 1 modules
-var candidates = __webpack_require__(9663);
+// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 2 modules
+var candidates = __webpack_require__(82028);
 // EXTERNAL MODULE: ./lib/core/fleet/read-fleet.js
 var read_fleet = __webpack_require__(77263);
 // EXTERNAL MODULE: ./lib/core/inventory/paths.js

@@ -212,7 +212,7 @@ var commit_reader = __webpack_require__(61351);
 // EXTERNAL MODULE: ./lib/core/inventory/dumps.js
 var inventory_dumps = __webpack_require__(10967);
 // EXTERNAL MODULE: ./lib/core/inventory/paths.js
-var inventory_paths = __webpack_require__(99600);
+var paths = __webpack_require__(99600);
 // EXTERNAL MODULE: ./lib/core/inventory/search-rounds.js
 var search_rounds = __webpack_require__(57554);
 ;// CONCATENATED MODULE: ./lib/workstation/export/find-sources.js
@@ -224,7 +224,7 @@ var search_rounds = __webpack_require__(57554);
 
 
 async function findSources(checkout, files, path, password) {
-    const given = path === null ? null : (0,inventory_paths/* inventoryAt */.oW)(files.entries, path);
+    const given = path === null ? null : (0,paths/* inventoryAt */.oW)(files.entries, path);
     if (path !== null && given === null)
         throw new errors/* UserError */.yo(`The inventory ${path} does not exist. Correct the path.`);
     const configured = await findConfiguredInventory(files, given);
@@ -256,7 +256,7 @@ async function findConfiguredInventory(files, given) {
 function findExportedSource({ entries }) {
     const exported = [...entries.keys()]
         .flatMap((path) => (0,inventory_exports/* exportedSource */.jg)(path) ?? [])
-        .flatMap((path) => (0,inventory_paths/* inventoryAt */.oW)(entries, path) ?? []);
+        .flatMap((path) => (0,paths/* inventoryAt */.oW)(entries, path) ?? []);
     return exported.length === 1 ? exported[0] : undefined;
 }
 function findNearestConfig({ entries }, { path }) {
@@ -266,7 +266,7 @@ function findNearestConfig({ entries }, { path }) {
 }
 function chooseDirectory(checkout, config) {
     if (config !== undefined)
-        return (0,external_node_path_.join)(checkout.root, (0,inventory_paths/* folderOf */.yS)(config));
+        return (0,external_node_path_.join)(checkout.root, (0,paths/* folderOf */.yS)(config));
     return checkout.containsWorkingDirectory ? process.cwd() : checkout.root;
 }
 async function readDynamicSources(files, source, password) {
@@ -340,22 +340,15 @@ function commandsInRoot({ root }, title, commands) {
     return (0,block/* commandBlock */.L)(title, root === process.cwd() ? commands : [(0,shlex/* join */.fj)(['cd', root]), ...commands]);
 }
 
-// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 1 modules
-var candidates = __webpack_require__(9663);
+// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 2 modules
+var candidates = __webpack_require__(82028);
 // EXTERNAL MODULE: ./lib/core/fleet/topology/clusters.js + 10 modules
 var clusters = __webpack_require__(99709);
 // EXTERNAL MODULE: ./lib/core/fleet/variables.js
 var variables = __webpack_require__(71185);
-// EXTERNAL MODULE: ./lib/core/inventory/inventory.js + 2 modules
-var inventory = __webpack_require__(98695);
-// EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
-var variables_files = __webpack_require__(8763);
 // EXTERNAL MODULE: ./lib/workstation/move/role-variables.js
 var role_variables = __webpack_require__(20453);
 ;// CONCATENATED MODULE: ./lib/workstation/export/omitted-variables.js
-
-
-
 
 
 
@@ -375,8 +368,9 @@ function affectsRuns(name) {
 async function checkOmitted(sources, files, exports, inputs) {
     const isRelevant = (name) => EXPORTED.includes(name) || affectsRuns(name);
     const withOmitted = exports.map(({ path, listing }) => ({ path, after: formatExport(listing, '', isRelevant) }));
-    const exported = await readInventory((0,ignored_files/* withEdits */.QU)(files, exports), sources, inputs);
-    const complete = await readInventory((0,ignored_files/* withEdits */.QU)(files, withOmitted), sources, inputs);
+    const read = (edited) => (0,candidates/* readInventory */.zw)(edited, inputs, { path: '', files: (0,paths/* withExports */.Q7)(edited.entries, sources) });
+    const exported = await read((0,ignored_files/* withEdits */.QU)(files, exports));
+    const complete = await read((0,ignored_files/* withEdits */.QU)(files, withOmitted));
     const roles = listRoles(complete, inputs);
     const hosts = roles.length > 0 ? roles.map(([name]) => name) : complete.groups.namesOf('all');
     const differs = (host, name) => !(0,external_node_util_.isDeepStrictEqual)(exported.valuesOf(host, name)[0]?.written, complete.valuesOf(host, name)[0]?.written);
@@ -390,13 +384,6 @@ async function checkOmitted(sources, files, exports, inputs) {
 }
 function listRoles(inventory, inputs) {
     return (0,clusters/* declareClusters */.eh)(inventory, inputs).clusters.flatMap(({ hosts }) => hosts.map(({ name, role }) => [name, role]));
-}
-async function readInventory(files, sources, inputs) {
-    const own = (0,inventory_paths/* withExports */.Q7)(files.entries, sources);
-    const playbookDir = (0,candidates/* playbookDirOf */.GK)(inputs);
-    const paths = (0,variables_files/* filesToRead */.lG)(files.entries, [{ path: '', files: own }], playbookDir);
-    const reader = new commit_reader/* CommitReader */.f(await files.read(paths), inputs.vaultPassword, paths, inputs.sops);
-    return new inventory/* Inventory */.r(own, reader, playbookDir, [...files.entries.keys()]);
 }
 
 ;// CONCATENATED MODULE: ./lib/workstation/export/export.js

@@ -444,7 +444,9 @@ function toField([name, value]) {
     const field = FIELDS.get(name);
     if (field === undefined)
         return [];
-    return [[field, name === 'rollout' ? 'true' : value]];
+    if (name !== 'rollout')
+        return [[field, value]];
+    return value === 'none' ? [] : [[field, 'true']];
 }
 function format(settings) {
     return settings.map(([name, value]) => `\`${name}: ${value}\``).join(', ');
@@ -646,6 +648,7 @@ function isWritingCommand({ kind }) {
 const SWITCHES = {
     rollout: '--rollout',
     rolloutAgents: 'all',
+    noRollout: '--rollout none',
     forceUnreachable: '--force-unreachable',
     allowRollback: '--allow-rollback',
     onlyOutdated: '--only-outdated',
@@ -694,9 +697,9 @@ function listArguments(action) {
         words.push(action.to);
     if (action.kind === 'recover' && action.snapshot !== undefined)
         words.push('--snapshot', action.snapshot);
-    for (const [name, word] of Object.entries(SWITCHES)) {
+    for (const [name, text] of Object.entries(SWITCHES)) {
         if (action[name])
-            words.push(word);
+            words.push(...text.split(' '));
     }
     if (action.ignorePreflight !== undefined)
         words.push('--ignore-preflight', action.ignorePreflight.join());

@@ -368,6 +368,8 @@ function readCommandLine(args) {
     if (program.getOptionValue('remove') && operands.mode !== 'init')
         throw new errors/* UserError */.yo('Only the init command accepts --remove. To remove a node, delete it from the inventory.');
     const options = readGivenOptions(program);
+    if (options.rollout === 'false')
+        options.rollout = 'none';
     if (rollout !== null)
         options.rollout = rollout;
     return { ...options, ...operands };
@@ -779,7 +781,7 @@ const SHARED_HELP = {
     'force-unreachable': 'Confirm that every unreachable host is powered off. An apply can then remove such a server from etcd, and forgets such hosts if you have deleted them from the inventory. Do not start k3s there again until fleet-role has reconfigured the host.',
     'k3s-mirror': "Base URL of k3s releases, with each file at URL/VERSION/FILE. Defaults to k3s's releases on GitHub.",
     branch: 'Branch whose newest commit is applied. By default, the commit that you have checked out is applied.',
-    rollout: 'Include the restarts that new guards, settings or join URLs need. Use all to activate the guards of agents too, and none to override fleet_role_rollout.',
+    rollout: 'Include the restarts that new guards, settings or join URLs need. Use all to activate the guards of agents too, and none, or --no-rollout, to override fleet_role_rollout and fleet_role_upgrade.',
 };
 const OPTIONS = {
     '-i, --inventory <path>': 'Inventory file or directory. By default, it is taken from ansible.cfg or searched for.',
@@ -1270,6 +1272,7 @@ function describeSideEffects({ moved }) {
 /* harmony export */   nq: () => (/* binding */ COMPOSE_PROJECT_VARIABLES),
 /* harmony export */   p5: () => (/* binding */ joinVariablesOf),
 /* harmony export */   pQ: () => (/* binding */ isFreeForm),
+/* harmony export */   s4: () => (/* binding */ isLoginVariable),
 /* harmony export */   vz: () => (/* binding */ sourceOf)
 /* harmony export */ });
 /* harmony import */ var _core_inventory_value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19809);
@@ -1368,6 +1371,9 @@ function isKnownVariable(name) {
 }
 function isReadVariable(name) {
     return isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
+}
+function isLoginVariable(name) {
+    return [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].includes(name) && !name.endsWith('_host');
 }
 const SENSITIVE = new Set([...FLAG_VARIABLES, 'ansible_ssh_common_args', 'ansible_ssh_extra_args']);
 function isFreeForm(name) {
@@ -1519,6 +1525,7 @@ const PROBLEM_CODES = (/* unused pure expression or super */ null && ([
     'no-hosts',
     'unreadable-file',
     'not-read',
+    'unread-inventory',
     'unread-variables',
     'bad-syntax',
     'bad-structure',

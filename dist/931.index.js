@@ -245,8 +245,8 @@ var report_document = __webpack_require__(28075);
 var topology = __webpack_require__(18218);
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/confidential-output.js
 var confidential_output = __webpack_require__(71896);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 16 modules
-var invocation_context = __webpack_require__(91612);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 18 modules
+var invocation_context = __webpack_require__(17059);
 // EXTERNAL MODULE: ./lib/engine/commands/status.js
 var commands_status = __webpack_require__(94399);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/ignored-files.js
@@ -644,7 +644,10 @@ function parseLabels(option, text) {
 
 // EXTERNAL MODULE: ./lib/core/inventory/search-rounds.js
 var search_rounds = __webpack_require__(57554);
+// EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
+var variables_files = __webpack_require__(8763);
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/trigger-paths.js
+
 
 
 function triggerPaths(project, workflow) {
@@ -661,11 +664,11 @@ function listInventoryPaths({ source, inputs, files }) {
     return isDirectory ? { files: [], directories: [source.path] } : { files: source.files, directories: [] };
 }
 function listVariablesDirectories({ source, inputs }) {
-    const inventoryFolders = source.files.map(inventory_paths/* folderOf */.yS);
+    const own = (0,variables_files/* inventoryFolders */.A1)(source);
     const playbookFolders = inputs.playbookDir == null
-        ? inventoryFolders.flatMap(listAncestors).flatMap((folder) => [folder, (0,inventory_paths/* joinPath */.uJ)(folder, 'playbooks')])
+        ? own.flatMap(listAncestors).flatMap((folder) => [folder, (0,inventory_paths/* joinPath */.uJ)(folder, 'playbooks')])
         : [(0,inventory_paths/* normalizePath */.Fd)(inputs.playbookDir) ?? ''];
-    return [...inventoryFolders, ...playbookFolders].flatMap((folder) => [
+    return [...own, ...playbookFolders].flatMap((folder) => [
         (0,inventory_paths/* joinPath */.uJ)(folder, 'group_vars'),
         (0,inventory_paths/* joinPath */.uJ)(folder, 'host_vars'),
     ]);
@@ -1257,12 +1260,10 @@ function applyCommand({ inputs, checkout }, options) {
 
 // EXTERNAL MODULE: ./lib/core/messages/manual.js
 var manual = __webpack_require__(24604);
-// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 1 modules
-var candidates = __webpack_require__(9663);
+// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 2 modules
+var candidates = __webpack_require__(82028);
 // EXTERNAL MODULE: ./lib/core/inventory/value.js
 var value = __webpack_require__(19809);
-// EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
-var variables_files = __webpack_require__(8763);
 // EXTERNAL MODULE: ./lib/core/inventory/yaml.js + 1 modules
 var yaml = __webpack_require__(82529);
 ;// CONCATENATED MODULE: ./lib/workstation/init/next-steps/version-search.js

@@ -1607,6 +1607,8 @@ __webpack_require__.d(__webpack_exports__, {
 var errors = __webpack_require__(32789);
 // EXTERNAL MODULE: ./lib/core/operations/step-properties.js
 var step_properties = __webpack_require__(55538);
+// EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
+var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/adapters/github/api-errors.js
 var api_errors = __webpack_require__(12008);
 // EXTERNAL MODULE: ./lib/adapters/github/hashes.js
@@ -1694,6 +1696,7 @@ async function readPullRequest(github, { owner, repo }, number, fields) {
 
 
 
+
 const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w,]*) -->$/;
 function recordPlan({ plan: { inventory, clusters }, unapplied }, pullRequest) {
     const { own = clusters, alternatives = [], awaitsReview = false } = (unapplied !== 'unknown' && unapplied) || {};
@@ -1704,8 +1707,14 @@ function recordPlan({ plan: { inventory, clusters }, unapplied }, pullRequest) {
         ...clusters
             .filter(hasKnownChanges)
             .flatMap(({ cluster }) => (cluster.lostHosts ?? []).map((host) => (0,hashes/* digest */.b)(cluster.name, host, 'lost'))),
+        ...clusters.flatMap((plan) => digestDeletions(plan, plan.notes)),
+        ...(awaitsReview ? [] : alternatives).flatMap((plan) => digestDeletions(plan, (0,former_servers/* deletedKeysNotes */.XC)(plan.steps))),
     ];
     return `<!-- fleet-role plan v1 pull=${pullRequest} inventory=${(0,hashes/* digest */.b)(inventory)} changes=${[...new Set(digests)].join(',')} -->`;
+}
+function digestDeletions({ cluster }, shown) {
+    const hosts = shown.flatMap((note) => (note.code === 'data-loss' ? note.hosts : []));
+    return hosts.map((host) => (0,hashes/* digest */.b)(cluster.name, host, 'purge'));
 }
 function countsAsReview(own) {
     return own.some((plan) => !plan.cluster.valid || listRoleChanges(plan).length > 0);
@@ -9072,8 +9081,7 @@ function findConnectionEdit(before, host) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $N: () => (/* binding */ withOrphanedVarsWarnings),
 /* harmony export */   J7: () => (/* binding */ findBaseCluster),
-/* harmony export */   Xm: () => (/* binding */ withContinuityProblems),
-/* harmony export */   rG: () => (/* binding */ withVaultProblems)
+/* harmony export */   Xm: () => (/* binding */ withContinuityProblems)
 /* harmony export */ });
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
@@ -9158,25 +9166,6 @@ function withOrphanedVarsWarnings(head, paths, had, has) {
     if (warnings.length === 0)
         return head;
     return { ...head, clusters: head.clusters.map((each) => ({ ...each, warnings: [...warnings, ...each.warnings] })) };
-}
-function withVaultProblems(head, base, locked) {
-    const clusters = head.clusters.map((cluster) => {
-        const hosts = findBaseCluster(cluster, head, base)?.hosts ?? [];
-        const [value] = hosts.flatMap(({ sources }) => [...sources].flatMap(([name, { file }]) => (file !== null && locked.has(file) ? [{ name, file }] : [])));
-        if (value === undefined)
-            return cluster;
-        const message = `${value.file} sets ${value.name} and is now encrypted. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .option */ .uK)('vault-password')}, or keep role and address variables unencrypted.`;
-        const problem = {
-            code: 'vault-locked',
-            message,
-            namesFile: true,
-            file: value.file,
-            line: null,
-            hosts: [],
-        };
-        return invalidate(cluster, problem);
-    });
-    return { ...head, clusters };
 }
 
 
@@ -11011,7 +11000,7 @@ function mentions(text, aliases) {
 
 /***/ }),
 
-/***/ 9663:
+/***/ 82028:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -11022,6 +11011,7 @@ __webpack_require__.d(__webpack_exports__, {
   pR: () => (/* binding */ hasReadableCluster),
   _O: () => (/* binding */ lacksGroup),
   GK: () => (/* binding */ playbookDirOf),
+  zw: () => (/* binding */ readInventory),
   sQ: () => (/* binding */ scanSources)
 });
 
@@ -11041,14 +11031,65 @@ var hidden_variables = __webpack_require__(56100);
 var group_names = __webpack_require__(759);
 // EXTERNAL MODULE: ./lib/core/fleet/topology/clusters.js + 10 modules
 var topology_clusters = __webpack_require__(99709);
+// EXTERNAL MODULE: ./lib/core/messages/problem.js
+var messages_problem = __webpack_require__(64887);
+// EXTERNAL MODULE: ./lib/core/text/lists.js
+var lists = __webpack_require__(35498);
+// EXTERNAL MODULE: ./lib/core/fleet/variables.js
+var variables = __webpack_require__(71185);
+;// CONCATENATED MODULE: ./lib/core/fleet/inventory-search/ini-files.js
+
+
+
+
+function readAsAnyVersion(source, read) {
+    const newer = read(source.files);
+    const iniFiles = source.files.filter((file) => file.endsWith('.ini') && (0,paths/* directoryOf */.jt)(source, file) !== undefined);
+    if (iniFiles.length === 0)
+        return newer;
+    const older = read(source.files.filter((file) => !iniFiles.includes(file)));
+    if (older.clusters.length === 0 || older.inventory.problems.length > newer.inventory.problems.length)
+        return newer;
+    const invalid = iniFiles.filter((file) => newer.inventory.problems.some((problem) => problem.file === file));
+    if (invalid.length > 0) {
+        const { clusters, ...rest } = readAsAnyVersion({ ...source, files: source.files.filter((file) => !invalid.includes(file)) }, read);
+        const warnings = newer.inventory.problems
+            .filter(({ file }) => invalid.includes(file ?? ''))
+            .map(({ file, message }) => (0,messages_problem/* warnAboutFile */._4)(file ?? '', { code: 'unread-inventory', message: `${message} The file is skipped.` }));
+        return { ...rest, clusters: clusters.map((each) => ({ ...each, warnings: [...warnings, ...each.warnings] })) };
+    }
+    const differing = [...listDeclarations(newer).symmetricDifference(listDeclarations(older))];
+    if (differing.length === 0)
+        return newer;
+    const subjects = [...new Set(differing.map((each) => each.slice(0, each.indexOf(' '))))];
+    const [is, it] = iniFiles.length === 1 ? ['is', 'it'] : ['are', 'them'];
+    const renamed = (0,lists/* formatList */.ki)(iniFiles.map((file) => file.slice(0, -'.ini'.length)));
+    const message = `${(0,lists/* formatList */.ki)(iniFiles)} ${is} read only by ansible-core 2.19 or newer, so the version decides about ${(0,lists/* listNames */.Zv)(subjects)}. Rename ${it} to ${renamed}, which every version reads, or move ${it} out of the directory.`;
+    const problem = {
+        code: 'unread-inventory',
+        message,
+        namesFile: true,
+        file: iniFiles[0] ?? null,
+        line: null,
+        hosts: [],
+    };
+    const refuse = (cluster) => {
+        const isEnabled = subjects.includes(variables/* ENABLED */.ez) ? null : cluster.isEnabled;
+        return { ...cluster, isEnabled, valid: false, problems: [problem], warnings: [] };
+    };
+    return { ...older, clusters: older.clusters.map(refuse) };
+}
+function listDeclarations({ clusters }) {
+    return new Set(clusters.flatMap(({ name, isEnabled, hosts }) => [
+        ...(isEnabled ? [`${variables/* ENABLED */.ez} ${name}`] : []),
+        ...hosts.map((host) => `${host.name} ${host.role} ${name}`),
+    ]));
+}
+
 // EXTERNAL MODULE: ./lib/core/inventory/dumps.js
 var inventory_dumps = __webpack_require__(10967);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
-// EXTERNAL MODULE: ./lib/core/messages/problem.js
-var problem = __webpack_require__(64887);
-// EXTERNAL MODULE: ./lib/core/fleet/variables.js
-var variables = __webpack_require__(71185);
 // EXTERNAL MODULE: ./lib/core/fleet/inventory-search/export-warnings.js
 var export_warnings = __webpack_require__(51270);
 ;// CONCATENATED MODULE: ./lib/core/fleet/inventory-search/unread-files.js
@@ -11061,19 +11102,18 @@ var export_warnings = __webpack_require__(51270);
 
 async function unreadFiles(files, source, playbookDir, inventory, clusters) {
     const { entries } = files;
-    const links = (0,variables_files/* linkedVariables */.fX)(entries, source.files, playbookDir).map((file) => (0,problem/* warnAboutFile */._4)(file, {
+    const linkedSources = (source.directories ?? [])
+        .flatMap((directory) => (0,paths/* listDirectory */.KG)(entries, directory))
+        .filter((path) => entries.get(path)?.type !== 'file');
+    const links = [...linkedSources, ...(0,variables_files/* linkedVariables */.fX)(entries, source, playbookDir)].map((file) => (0,messages_problem/* warnAboutFile */._4)(file, {
         code: 'not-followed',
-        message: `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
+        message: `${file} is a symbolic link or a submodule, so it is not read. Replace it with a regular file or directory.`,
     }));
     const upperCase = (0,variables_files/* filesToRead */.lG)(entries, [source], playbookDir)
         .filter(variables_files/* hasUpperCaseExtension */.ap)
-        .map((file) => (0,problem/* warnAboutFile */._4)(file, {
+        .map((file) => (0,messages_problem/* warnAboutFile */._4)(file, {
         code: 'unread-variables',
         message: `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
-    }));
-    const ini = (0,paths/* iniFilesIn */.Le)(entries, source).map((file) => (0,problem/* warnAboutFile */._4)(file, {
-        code: 'unread-inventory',
-        message: `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
     }));
     const dumps = await (0,inventory_dumps/* findDumps */.F)(files, source);
     const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
@@ -11082,7 +11122,7 @@ async function unreadFiles(files, source, playbookDir, inventory, clusters) {
         .map(({ folder, file }) => unreadFolderWarning(folder, file));
     const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
     const aboutExports = await (0,export_warnings/* exportWarnings */.c2)(files, source, inventory, nodes, dumps);
-    return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
+    return [...links, ...upperCase, ...elsewhere, ...aboutExports];
 }
 function unreadFolderWarning(folder, file) {
     const [kind = ''] = file.slice(folder.length).match(/(?:group|host)_vars/) ?? [];
@@ -11117,6 +11157,7 @@ async function variablesElsewhere(files, source, { groups }, clusters) {
 
 
 
+
 function playbookDirOf({ playbookDir }) {
     return playbookDir == null ? null : (0,paths/* normalizePath */.Fd)(playbookDir);
 }
@@ -11133,11 +11174,14 @@ async function scanSources(files, inputs, places, areGuesses = false) {
     for (const location of places) {
         if (areGuesses && !(0,search_rounds/* mayBeInventory */.DR)(contents.get(location.path)))
             continue;
-        const inventory = new inventory_inventory/* Inventory */.r(location.files, reader, playbookDir, tree);
+        const folders = (0,variables_files/* variablesFolders */.Hy)(location, tree, playbookDir);
+        const { inventory, ...declared } = readAsAnyVersion(location, (inventoryFiles) => {
+            const parsed = new inventory_inventory/* Inventory */.r(inventoryFiles, reader, folders);
+            return { inventory: parsed, ...(0,topology_clusters/* declareClusters */.eh)(parsed, inputs) };
+        });
         const hasHosts = inventory.groups.hosts.size > 0;
         if (!areGuesses || hasHosts)
             plausible.push(location);
-        const declared = (0,topology_clusters/* declareClusters */.eh)(inventory, inputs);
         const hasClusters = declared.clusters.length > 0;
         const unread = hasClusters ? await unreadFiles(files, location, playbookDir, inventory, declared.clusters) : [];
         const ownPaths = hasClusters ? (0,variables_files/* filesToRead */.lG)(files.entries, [location], playbookDir) : [];
@@ -11154,6 +11198,12 @@ async function scanSources(files, inputs, places, areGuesses = false) {
             unclear = candidate;
     }
     return { found, broken, unclear, paths: (0,variables_files/* filesToRead */.lG)(files.entries, plausible, playbookDir) };
+}
+async function readInventory(files, inputs, source) {
+    const playbookDir = playbookDirOf(inputs);
+    const paths = (0,variables_files/* filesToRead */.lG)(files.entries, [source], playbookDir);
+    const reader = new commit_reader/* CommitReader */.f(await files.read(paths), inputs.vaultPassword, paths, inputs.sops);
+    return new inventory_inventory/* Inventory */.r(source.files, reader, (0,variables_files/* variablesFolders */.Hy)(source, [...files.entries.keys()], playbookDir));
 }
 function isOtherYaml(candidate) {
     const { inventory, clusters } = candidate;
@@ -11386,7 +11436,7 @@ function noClusterProblem(path, candidate) {
 /* harmony import */ var _discovery_group_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(759);
 /* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50264);
 /* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(71185);
-/* harmony import */ var _candidates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(9663);
+/* harmony import */ var _candidates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(82028);
 /* harmony import */ var _not_found_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(28082);
 
 
@@ -11399,7 +11449,8 @@ function noClusterProblem(path, candidate) {
 
 const ROUNDS = ['configured', 'previous', 'byName', 'others'];
 async function readInventoryAt(files, inputs, path) {
-    const location = (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, path);
+    const [link = path] = (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .listDirectory */ .KG)(files.entries, (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .normalizePath */ .Fd)(path) ?? path);
+    const location = (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, path) ?? (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, link);
     if (location === null) {
         const message = `The inventory ${path} is not in this commit. Correct the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .option */ .uK)('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
         return { code: 'no-inventory', message, file: null };
@@ -12810,12 +12861,8 @@ var lists = __webpack_require__(35498);
 ;// CONCATENATED MODULE: ./lib/core/fleet/topology/encrypted-files.js
 
 
-const LOGIN_VARIABLES = new Set([...variables/* CONNECTION_VARIABLES */.TO, ...variables/* PASSWORD_VARIABLES */._J].filter((name) => !name.endsWith('_host')));
 function lockedSettings({ read }) {
     return read.connectionReader.locked;
-}
-function isLogin(variable) {
-    return LOGIN_VARIABLES.has(variable);
 }
 function encryptedFileWarnings(inventory, hosts) {
     const uses = hosts.flatMap((host) => inventory.lockedFilesOf(host.name).map((locked) => ({ host, locked })));
@@ -12840,7 +12887,7 @@ function encryptedFileWarnings(inventory, hosts) {
         });
         if (hidesNames)
             return warn('Any roles, addresses or logins in it are ignored.');
-        if (!needed.every(isLogin))
+        if (!needed.every(variables/* isLoginVariable */.s4))
             return warn(`fleet-role needs these encrypted values: ${needed.join(', ')}.`);
         return { ...warn(`Only a run that logs in needs the key, for ${needed.join(', ')}.`), isLiveOnly: true };
     });
@@ -12852,7 +12899,7 @@ function encryptedConnectionWarnings(inventory, declared) {
     if (problems[0] === undefined)
         return [];
     const hosts = [...new Set(problems.flatMap((each) => each.hosts))];
-    const isLiveOnly = problems.every(({ variable }) => isLogin(variable));
+    const isLiveOnly = problems.every(({ variable }) => (0,variables/* isLoginVariable */.s4)(variable));
     const message = `The connection settings of ${(0,lists/* listNames */.Zv)(hosts)} are encrypted, so this run did not check them. A run that logs in needs the Vault password.`;
     const warning = { ...problems[0], code: 'encrypted-file', message, hosts };
     return [isLiveOnly ? { ...warning, isLiveOnly } : warning];
@@ -15332,6 +15379,8 @@ const MAX_ERRORS = 50;
 const MAX_LOOKUPS = 20;
 const NO_VALUES = [];
 class Inventory {
+    paths;
+    folders;
     groups = new Groups();
     problems;
     skipped = [];
@@ -15360,9 +15409,11 @@ class Inventory {
                 secrets.add(to);
         },
     };
-    constructor(paths, reader, playbookDir = null, tree = reader.paths) {
+    constructor(paths, reader, folders = (0,variables_files/* variablesFolders */.Hy)({ path: '', files: paths }, reader.paths, null)) {
+        this.paths = paths;
+        this.folders = folders;
         this.#reader = reader;
-        this.#layers = new VariableLayers(this.groups, reader, (0,variables_files/* variablesFolders */.Hy)(paths, tree, playbookDir));
+        this.#layers = new VariableLayers(this.groups, reader, folders);
         this.problems = [...paths.flatMap((path) => this.#addFile(path, paths)), ...this.groups.finish()];
         this.#keepSecrets();
     }
@@ -15616,9 +15667,11 @@ function withLineFeeds(text) {
 /* harmony export */   Fd: () => (/* binding */ normalizePath),
 /* harmony export */   I0: () => (/* binding */ HAS_INVENTORY_NAME),
 /* harmony export */   II: () => (/* binding */ isSmallFile),
-/* harmony export */   Le: () => (/* binding */ iniFilesIn),
+/* harmony export */   KG: () => (/* binding */ listDirectory),
 /* harmony export */   Q7: () => (/* binding */ withExports),
+/* harmony export */   eY: () => (/* binding */ compareAsAnsible),
 /* harmony export */   iZ: () => (/* binding */ NOT_SEARCHED),
+/* harmony export */   jt: () => (/* binding */ directoryOf),
 /* harmony export */   nn: () => (/* binding */ hasExport),
 /* harmony export */   oW: () => (/* binding */ inventoryAt),
 /* harmony export */   tG: () => (/* binding */ isExample),
@@ -15633,7 +15686,7 @@ const MAX_FILE_BYTES = 1024 * 1024;
 const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
 const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vagrant|old|backup|bak|copy)(?:[/._-]|$)/i;
 const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
-const IGNORED_BY_ANSIBLE = /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars\/.*|[^/]*(?:\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~))$/;
+const IGNORED_BY_ANSIBLE = /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars|vars_plugins|[^/]*(?:\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry)|~))(?:\/|$)/;
 function isExample(path) {
     return EXAMPLE.test(path);
 }
@@ -15652,20 +15705,20 @@ function inventoryAt(entries, path) {
         return null;
     if (entries.has(normal))
         return { path: normal, files: withExports(entries, [normal]) };
-    const within = normal === '' ? '' : `${normal}/`;
-    const files = [...entries.keys()].filter((each) => each.startsWith(within)).sort();
-    const read = files.filter((file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && entries.get(file)?.type === 'file');
-    return read.length === 0 ? null : { path: normal, files: withExports(entries, read) };
+    const read = listDirectory(entries, normal).filter((file) => entries.get(file)?.type === 'file');
+    return read.length === 0 ? null : { path: normal, files: withExports(entries, read), directories: [normal] };
 }
-function iniFilesIn(entries, { path, files }) {
-    if (entries.has(path))
-        return [];
-    const within = joinPath(path, '');
-    const isRead = (name) => !IGNORED_BY_ANSIBLE.test(name) && !/(?:^|\/)\./.test(name);
-    return [...entries.keys()].filter((file) => file.startsWith(within) &&
-        file.endsWith('.ini') &&
-        !files.includes(file) &&
-        isRead(file.slice(within.length, -4)));
+function listDirectory(entries, directory) {
+    const within = joinPath(directory, '');
+    return [...entries.keys()]
+        .filter((path) => path.startsWith(within) && !IGNORED_BY_ANSIBLE.test(path.slice(within.length)))
+        .sort(compareAsAnsible);
+}
+function compareAsAnsible(one, other) {
+    return one.replaceAll('/', '\0') < other.replaceAll('/', '\0') ? -1 : 1;
+}
+function directoryOf({ directories }, file) {
+    return directories?.find((directory) => file.startsWith(joinPath(directory, '')));
 }
 function isSmallFile(entries, path) {
     const entry = entries.get(path);
@@ -15743,8 +15796,9 @@ function readConfiguredSources(entries, configs) {
                 missing.push(path);
         }
         const path = sources[0]?.path;
+        const directories = sources.flatMap((source) => source.directories ?? []);
         if (path !== undefined)
-            byPath.set(path, { path, files: sources.flatMap(({ files }) => files) });
+            byPath.set(path, { path, files: sources.flatMap(({ files }) => files), directories });
     }
     return { configured: [...byPath.values()], missing };
 }
@@ -16151,9 +16205,12 @@ function isTruthy(result) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A1: () => (/* binding */ inventoryFolders),
 /* harmony export */   E$: () => (/* binding */ hostsOfTarget),
+/* harmony export */   Gl: () => (/* binding */ appliesTo),
 /* harmony export */   Hy: () => (/* binding */ variablesFolders),
 /* harmony export */   Lp: () => (/* binding */ findHiddenFiles),
+/* harmony export */   Tg: () => (/* binding */ variablesFolderOf),
 /* harmony export */   Tu: () => (/* binding */ hasSopsName),
 /* harmony export */   XO: () => (/* binding */ otherVariablesFolders),
 /* harmony export */   Ym: () => (/* binding */ withoutIgnoredFiles),
@@ -16169,27 +16226,27 @@ const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]
 function filesToRead(entries, places, playbookDir = null) {
     const paths = places.flatMap(({ files }) => files);
     const all = [...entries.keys()];
-    const folders = new Set(places.flatMap(({ files }) => variablesFolders(files, all, playbookDir)));
-    const isVariables = (path) => {
-        const parts = /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path);
-        return parts !== null && folders.has(parts[1] ?? '');
-    };
-    return [...new Set([...paths, ...all.filter(isVariables)])];
+    const folders = new Set(places.flatMap((source) => variablesFolders(source, all, playbookDir)));
+    return [...new Set([...paths, ...all.filter((path) => folders.has(variablesFolderOf(path)))])];
+}
+function variablesFolderOf(path) {
+    return /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? null;
 }
 function otherVariablesFolders(entries, source) {
     const all = [...entries.keys()];
-    const read = variablesFolders(source.files, all, null);
-    const besideInventories = new Set(all.filter((path) => HAS_INVENTORY_FILE_NAME.test(path)).map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS));
+    const read = variablesFolders(source, all, null);
+    const isOtherInventory = (path) => HAS_INVENTORY_FILE_NAME.test(path) && !source.files.includes(path);
+    const besideInventories = new Set(all.filter(isOtherInventory).map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS));
     return [...foldersWithVariables(all)].filter((folder) => !read.includes(folder) &&
         !besideInventories.has(folder) &&
         !(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isExample */ .tG)(folder) &&
         !_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .NOT_SEARCHED */ .iZ.test(`${folder}/`));
 }
 function foldersWithVariables(all) {
-    return new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
+    return new Set(all.flatMap((path) => variablesFolderOf(path) ?? []));
 }
-function linkedVariables(entries, inventory, playbookDir = null) {
-    const folders = new Set([...inventory.map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS), playbookDir]);
+function linkedVariables(entries, source, playbookDir = null) {
+    const folders = new Set([...inventoryFolders(source), playbookDir]);
     return [...entries.keys()].filter((path) => /(?:^|\/)(?:group|host)_vars$/.test(path) && folders.has((0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path)));
 }
 const NOT_PLAYBOOK = /(?:^|\/)(?:inventor(?:y|ies)\/|\.|requirements|galaxy|hosts|inventory)[^/]*$/;
@@ -16201,12 +16258,15 @@ function playbookFoldersAbove(folder) {
     const parents = names.map((_, depth) => names.slice(0, depth).join('/')).reverse();
     return parents.flatMap((parent) => [(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .joinPath */ .uJ)(parent, 'playbooks'), parent]);
 }
-function variablesFolders(inventory, all, playbookDir) {
-    const own = [...new Set(inventory.map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS))];
+function inventoryFolders(source) {
+    return [...new Set(source.files.map((file) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .directoryOf */ .jt)(source, file) ?? (0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(file)))];
+}
+function variablesFolders(source, all, playbookDir) {
+    const own = inventoryFolders(source);
     if (playbookDir !== null)
         return [...own.filter((folder) => folder !== playbookDir), playbookDir];
     const withVariables = foldersWithVariables(all);
-    const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, inventory) ?? []);
+    const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, source.files) ?? []);
     return [...new Set([...own, ...detected])];
 }
 function detectPlaybookFolder(folder, withVariables, all, inventory) {
@@ -16234,6 +16294,12 @@ function findHiddenFiles(paths) {
         return others.map(({ path }) => ({ file: path, target, hiddenBy }));
     });
 }
+function appliesTo(path, host, groups) {
+    const [kind, name] = VARIABLES_FILE.exec(path)?.[1]?.split('/').slice(-2) ?? [];
+    if (name === undefined)
+        return null;
+    return kind === 'host_vars' ? name === host : groups.hostsOf(name).has(host);
+}
 function hostsOfTarget(target, groups) {
     const [kind, name = ''] = target.split('/').slice(-2);
     if (kind === 'host_vars')
@@ -16250,7 +16316,7 @@ function withoutIgnoredFiles(paths, groups) {
     });
 }
 function groupByTarget(paths) {
-    const files = [...paths].sort().flatMap((path) => {
+    const files = [...paths].sort(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .compareAsAnsible */ .eY).flatMap((path) => {
         const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
         return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
     });
@@ -16660,6 +16726,26 @@ function isRecordOf(record, { mode, host }) {
 
 /***/ }),
 
+/***/ 20087:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   c: () => (/* binding */ requestsRollout),
+/* harmony export */   h: () => (/* binding */ ROLLOUT_SWITCHES)
+/* harmony export */ });
+const ROLLOUT_SWITCHES = {
+    declared: {},
+    none: { noRollout: true },
+    servers: { rollout: true },
+    all: { rollout: true, rolloutAgents: true },
+};
+function requestsRollout(rollout) {
+    return rollout === 'servers' || rollout === 'all';
+}
+
+
+/***/ }),
+
 /***/ 55538:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -16928,7 +17014,7 @@ function planApplyAndUpgrade(input, intent) {
 function forecastUpgrade(input, intent, observed, apply) {
     const { cluster, base } = input.desired;
     const isOffline = observed === null;
-    if (!cluster.valid || !cluster.settings?.upgradesOnApply || input.preview)
+    if (!cluster.valid || !cluster.settings?.upgradesOnApply || input.preview || intent.rollout === 'none')
         return null;
     if (apply.refusals.length > 0 || (isOffline && base === null))
         return null;
@@ -17316,7 +17402,7 @@ function planApply(facts, hosts) {
     const leftDown = (0,absence/* listServersLeftDown */.AW)(facts);
     if (leftDown.length === 0)
         return conclude(facts, hosts, planHosts(facts, hosts), hosts);
-    const intent = { ...facts.state.intent, skipsRollout: true };
+    const intent = { ...facts.state.intent, rollout: 'none' };
     const withoutRollout = new state_facts/* Facts */.A({ ...facts.state, intent }, facts.rules);
     const others = hosts
         .filter((host) => !leftDown.includes(host))
@@ -17572,12 +17658,17 @@ var volumes = __webpack_require__(13890);
 var etcd_snapshot = __webpack_require__(42468);
 // EXTERNAL MODULE: ./lib/core/state/purge-keys.js
 var purge_keys = __webpack_require__(9775);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/way-back.js
+var way_back = __webpack_require__(35461);
 ;// CONCATENATED MODULE: ./lib/core/plan/role-change/delete-keys.js
 
 
 
+
 function deleteKeysSteps(facts, host) {
-    if (!(0,purge_keys/* hasAgentToken */.H)(facts) || !isDemotedMember(facts, host) || !isDataSafeElsewhere(facts))
+    if (!(0,purge_keys/* losesServerToken */.Xu)(facts, host) || facts.state.intent.announcedDeletions?.includes(host.name) === false)
+        return [];
+    if (!isDemotedMember(facts, host) || !isDataSafeElsewhere(facts) || (0,way_back/* mayHoldWayBack */.Tp)(facts, host))
         return [];
     return [
         ...(0,etcd_snapshot/* snapshotFirst */.Z)(facts, `The datastore on ${host.name} is about to be deleted.`),
@@ -17593,7 +17684,7 @@ function isDemotedMember({ members, state }, host) {
 function isDataSafeElsewhere({ members, hosts }) {
     const hasRemainingServer = hosts.some(({ isHealthyVoter, desiredRole }) => isHealthyVoter && desiredRole === 'server');
     const isEtcdHealthy = members.healthyVoters.length === members.all.length;
-    return hasRemainingServer && isEtcdHealthy && members.record?.maintenance === undefined;
+    return hasRemainingServer && isEtcdHealthy;
 }
 
 // EXTERNAL MODULE: ./lib/core/plan/role-change/flags.js
@@ -19315,6 +19406,8 @@ var end_state = __webpack_require__(70205);
 var manual = __webpack_require__(24604);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
+// EXTERNAL MODULE: ./lib/core/operations/rollout.js
+var rollout = __webpack_require__(20087);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(32541);
 // EXTERNAL MODULE: ./lib/core/state/role-directory.js
@@ -19357,6 +19450,7 @@ function headscaleNotes(facts) {
 }
 
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/pending-work.js
+
 
 
 
@@ -19449,7 +19543,7 @@ function describeSkippedAgent(facts, host, observation) {
         const isAutomatic = (0,progress/* upgradesOnApply */.$c)(facts) && !(0,progress/* isHalted */.xx)(facts, host.declaredVersion);
         sentences.push(isAutomatic ? `The first apply that reaches it restarts it with ${release}.` : byHand);
     }
-    if (facts.state.intent.rollout)
+    if ((0,rollout/* requestsRollout */.c)(facts.state.intent.rollout))
         sentences.push(`Repeat the rollout ${when}.`);
     return sentences.join(' ');
 }
@@ -19912,6 +20006,7 @@ function makePlan(input, intent, observed) {
         ...(adoptionAwaits.length > 0 && { adoptionAwaits }),
         ...(forgets && { forgottenHosts }),
         ...(!isOffline && steps.length === 0 && { unconfirmed: (0,plan/* findUnconfirmedHosts */.tQ)(facts) }),
+        ...(intent.rollout === 'none' && { postponesUpgrade: true }),
         base,
         ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),
         refusals,
@@ -20148,7 +20243,7 @@ function describeRemaining(declared, scope) {
 
 function asPlainApply({ desired, observed, intent }) {
     const { maintenance: _, ...withoutMaintenance } = intent;
-    const options = { allowRollback: false, forceUnreachable: false, skipsRollout: true };
+    const options = { allowRollback: false, forceUnreachable: false, rollout: 'none' };
     const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined, review: undefined };
     return { desired, observed: { ...observed, done: [] }, intent: { ...withoutMaintenance, ...options, ...run } };
 }
@@ -20323,7 +20418,7 @@ function listPossibleRestarts(current, simulated) {
     const { steps, end } = simulated ?? (0,_simulate_run_js__WEBPACK_IMPORTED_MODULE_5__/* .planSteps */ .Dv)(facts.state);
     if (!facts.members.isApiUp)
         return steps.length > 0 ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(cluster.hosts) : [];
-    const atEnd = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ ...end, intent: { ...end.intent, skipsRollout: current.intent.skipsRollout === true } });
+    const atEnd = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ ...end, intent: { ...end.intent, rollout: current.intent.rollout } });
     const outdated = atEnd.hosts.filter(({ pendingActivation }) => pendingActivation !== null);
     const impact = (0,_outline_impact_js__WEBPACK_IMPORTED_MODULE_4__/* .computeImpact */ .cT)(facts, steps);
     const restarted = new Set([...impact.restarted, ...(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(outdated)]);
@@ -20874,53 +20969,71 @@ function isConverged(state) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   XC: () => (/* binding */ deletedKeysNotes),
+/* harmony export */   c3: () => (/* binding */ wayBackNotes),
 /* harmony export */   gR: () => (/* binding */ laterDeletionNotes),
+/* harmony export */   nh: () => (/* binding */ keptManifestNotes),
 /* harmony export */   re: () => (/* binding */ leftoverKeysNotes)
 /* harmony export */ });
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
-/* harmony import */ var _core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9775);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55538);
+/* harmony import */ var _core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9775);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
+
+
 
 
 
 
 const DELETED = 'the CA keys, the datastore and the snapshots';
 function deletedKeysNotes(steps) {
-    return noteOn('data-loss', (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']), (names) => `Because agents have their own token, the apply permanently deletes ${DELETED} on ${names}.`);
+    return noteOn('data-loss', steps.flatMap((step) => (step.action === 'purge-keys' && step.paths === undefined ? step.host : [])), (names) => `Because agents have their own token, the apply permanently deletes ${DELETED} on ${names}.`);
 }
 function laterDeletionNotes(facts, steps) {
-    const lost = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed']).filter((name) => {
+    const lost = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed']).filter((name) => {
         const host = facts.host(name);
-        return host?.desiredRole === 'agent' && host.current === null && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === true;
+        if (host?.desiredRole !== 'agent' || host.current !== null)
+            return false;
+        return (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_3__/* .losesServerToken */ .Xu)(facts, host) && !(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .mayHoldWayBack */ .Tp)(facts, host);
     });
     return noteOn('data-loss', lost, (names) => `The first apply that reaches ${names} again permanently deletes ${DELETED} there.`);
 }
 function leftoverKeysNotes(facts, steps) {
     const isResumed = (host) => host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
-    const purged = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']);
-    const listHosts = (role) => {
-        const leaving = steps.filter(({ action, host: name }) => {
-            const host = facts.host(name);
-            return host?.desiredRole === role && (action === 'set-datastore-aside' || isResumed(host));
-        });
-        return [...new Set(leaving.map(({ host }) => host))].filter((name) => !purged.includes(name));
-    };
-    const mayDelete = !facts.state.observed.isLive && (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAgentToken */ .H)(facts) === undefined;
+    const purged = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .listHostsOfSelectedSteps */ .dv)(steps, ['purge-keys']);
+    const leaving = steps.flatMap(({ action, host: name }) => {
+        const host = facts.host(name);
+        return host && !purged.includes(name) && (action === 'set-datastore-aside' || isResumed(host)) ? host : [];
+    });
+    const withRole = (role) => [...new Set(leaving)].filter(({ desiredRole }) => desiredRole === role);
+    const [demoted, removed] = [withRole('agent'), withRole('nobody')];
+    const mayDelete = !facts.state.observed.isLive && demoted.some((host) => (0,_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_3__/* .losesServerToken */ .Xu)(facts, host) === undefined);
     const exception = mayDelete
-        ? '. If agents have their own token, the apply deletes the keys and the old datastore'
+        ? '. If agents have their own token, the apply may delete the keys and the old datastore'
         : '';
     return [
-        ...noteOn('leftover-keys', listHosts('agent'), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
-        ...noteOn('leftover-keys', listHosts('nobody'), (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`),
+        ...noteOn('leftover-keys', (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(demoted), (names, purge) => `The CA keys stay on ${names} until you run ${purge}${exception}.`),
+        ...noteOn('leftover-keys', (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(removed), (names, purge) => `The CA keys and a copy of the cluster's Secrets stay on ${names} until you run ${purge}.`),
+        ...[...demoted, ...removed].flatMap((host) => wayBackNotes(facts, host)),
     ];
+}
+function wayBackNotes(facts, host) {
+    const { release, backup } = facts.members.record?.wayBack ?? {};
+    if (!backup?.startsWith(`${host.name}:/`) || !(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .mayHoldWayBack */ .Tp)(facts, host))
+        return [];
+    const message = `The backup that can take the cluster back to k3s ${release} was saved on ${host.name}, and purge-keys deletes the backups in its data directory too. If you may need that one, copy it first: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/hosts.md#delete-leftover-data')}.`;
+    return [{ code: 'leftover-keys', message, hosts: [host.name] }];
+}
+function keptManifestNotes(host, paths) {
+    return noteOn('secrets-remain', paths.length > 0 ? [host] : [], (name, purge) => `The former server's manifests stay on ${name}, in ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(paths, paths.length)}, because they may be the only copy. If one contains a secret, copy what you need, and run ${purge}.`);
 }
 function noteOn(code, hosts, describe) {
     const [first] = hosts;
     if (first === undefined)
         return [];
-    const purge = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .purgeKeys */ .IT)(hosts.length === 1 ? first : 'HOST'));
-    return [{ code, message: describe((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(hosts, hosts.length), purge), hosts }];
+    const purge = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .purgeKeys */ .IT)(hosts.length === 1 ? first : 'HOST'));
+    return [{ code, message: describe((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts, hosts.length), purge), hosts }];
 }
 
 
@@ -24168,7 +24281,7 @@ function asUpgradeAfterApply(intent, clusters) {
         timeoutSeconds: 0,
         ansibleRun: null,
     };
-    return { ...intent, mode: 'upgrade', maintenance, skipsRollout: true, forceUnreachable: false };
+    return { ...intent, mode: 'upgrade', maintenance, rollout: 'declared', forceUnreachable: false };
 }
 function checkUnattended(facts) {
     const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
@@ -28044,6 +28157,8 @@ var installation = __webpack_require__(83966);
 var command_properties = __webpack_require__(79785);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var remedy = __webpack_require__(63412);
+// EXTERNAL MODULE: ./lib/core/operations/rollout.js
+var rollout = __webpack_require__(20087);
 // EXTERNAL MODULE: ./lib/core/operations/step-properties.js
 var step_properties = __webpack_require__(55538);
 // EXTERNAL MODULE: ./lib/core/state/adoption.js
@@ -28148,6 +28263,7 @@ var repairs = __webpack_require__(19365);
 
 
 
+
 class Scope extends PlannedSteps {
     facts;
     refusals;
@@ -28228,8 +28344,8 @@ class Scope extends PlannedSteps {
     }
 }
 function collectSwitches(intent) {
-    const switches = {};
-    for (const name of ['rollout', 'rolloutAgents', 'forceUnreachable', 'allowRollback']) {
+    const switches = { ...rollout/* ROLLOUT_SWITCHES */.h[intent.rollout] };
+    for (const name of ['forceUnreachable', 'allowRollback']) {
         if (intent[name])
             switches[name] = true;
     }
@@ -31219,7 +31335,7 @@ function explainVersionChange(report, plan) {
         return null;
     return `No role changes. ${describeVersionChanges(plan, changes, (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
-function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis }, changes, versions, isObserved) {
+function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis, postponesUpgrade }, changes, versions, isObserved) {
     if (changes.every(({ to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
     if (changes.every(({ from, to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
@@ -31233,6 +31349,8 @@ function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis
     const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
     if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
         return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
+    if (settings?.upgradesOnApply && postponesUpgrade)
+        return `The upgrade (${versions}) is left to the next apply.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
     return `The k3s version (${versions}) is left to ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade')}.`;
@@ -34874,11 +34992,14 @@ var memoize = __webpack_require__(94834);
 var host = __webpack_require__(81098);
 // EXTERNAL MODULE: ./lib/core/state/node-names/evidence.js + 1 modules
 var node_names_evidence = __webpack_require__(20745);
+// EXTERNAL MODULE: ./lib/core/operations/rollout.js
+var rollout = __webpack_require__(20087);
 // EXTERNAL MODULE: ./lib/core/state/restart/rollout.js
-var rollout = __webpack_require__(85324);
+var restart_rollout = __webpack_require__(85324);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
 ;// CONCATENATED MODULE: ./lib/core/state/node-names/may-act-on-node.js
+
 
 
 function mayActOnNode(sources, entry, node) {
@@ -34895,7 +35016,8 @@ function isRewind({ state: { intent } }) {
 }
 function mayRestartInRollout(sources, entry) {
     const { state } = sources;
-    return state.intent.rollout || (0,rollout/* pendingActivation */.C)(state, entry.host.role, sources.observationOf(entry)) !== null;
+    return ((0,rollout/* requestsRollout */.c)(state.intent.rollout) ||
+        (0,restart_rollout/* pendingActivation */.C)(state, entry.host.role, sources.observationOf(entry)) !== null);
 }
 function isSelected({ state: { intent } }, { host }) {
     return (0,run_kind/* isNodeOperation */.os)(intent) && (intent.host ?? host.name) === host.name;
@@ -36496,10 +36618,18 @@ const NO_WORKLOADS = {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   H: () => (/* binding */ hasAgentToken),
-/* harmony export */   t: () => (/* binding */ NO_LEFTOVER_KEYS)
+/* harmony export */   Hv: () => (/* binding */ hasAgentToken),
+/* harmony export */   Xu: () => (/* binding */ losesServerToken),
+/* harmony export */   Yh: () => (/* binding */ isManifest),
+/* harmony export */   tm: () => (/* binding */ NO_LEFTOVER_KEYS)
 /* harmony export */ });
 const NO_LEFTOVER_KEYS = { paths: [], external: [], tokenFiles: [], kubeconfigs: [] };
+function isManifest(path) {
+    return /\/(?:pod-)?manifests\.demoted/.test(path);
+}
+function losesServerToken(facts, { runsUnderSystemd, host }) {
+    return runsUnderSystemd && host.eligible !== true && hasAgentToken(facts);
+}
 function hasAgentToken({ hosts }) {
     const answers = hosts.flatMap((host) => (host.isApiReady ? (host.current?.hasAgentToken ?? []) : []));
     return answers.length === 0 ? undefined : !answers.includes(false);
@@ -36670,13 +36800,13 @@ function hasOutdatedSettings(host) {
 
 
 function rolloutScope({ desired, intent }) {
-    if (intent.skipsRollout)
+    if (intent.rollout === 'none' || intent.failedHosts !== undefined || intent.rollsBack !== undefined)
         return 'none';
     const { run, report } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[intent.mode];
     const isDeclared = desired.cluster.settings?.rollsOut === true && run === 'apply' && ['proposal', 'change'].includes(report);
-    if (isDeclared || intent.rolloutAgents)
+    if (isDeclared)
         return 'all';
-    return intent.rollout ? 'servers' : 'none';
+    return intent.rollout === 'declared' ? 'none' : intent.rollout;
 }
 function pendingActivation(run, role, host) {
     const rollout = rolloutScope(run);
@@ -36949,7 +37079,7 @@ function recordState(facts, hasBlocker) {
             usesCommand: maintenance.usesCommand,
         },
         wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
-        hasAgentToken: (0,_purge_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAgentToken */ .H)(facts),
+        hasAgentToken: (0,_purge_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAgentToken */ .Hv)(facts),
         nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host, hasBlocker(host))])),
     };
 }
@@ -37308,6 +37438,7 @@ function describeTurn(facts, host) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   K6: () => (/* binding */ nextWayBack),
 /* harmony export */   N9: () => (/* binding */ recordedWayBack),
+/* harmony export */   Tp: () => (/* binding */ mayHoldWayBack),
 /* harmony export */   uu: () => (/* binding */ canGoBackFromNow)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
@@ -37324,6 +37455,15 @@ function recordedWayBack(facts) {
     const stored = facts.members.record?.wayBack ?? readEarlierFormat(facts);
     const holder = facts.host(stored.backup?.slice(0, stored.backup.indexOf(':/')) ?? '');
     return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
+}
+function mayHoldWayBack(facts, { name }) {
+    const { maintenance, wayBack } = facts.members.record ?? {};
+    const versions = facts.hosts.flatMap(({ nodeVersion }) => nodeVersion || []);
+    if (maintenance !== undefined || versions.some((each) => (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, each)))
+        return true;
+    if (!wayBack?.backup?.startsWith(`${name}:/`))
+        return false;
+    return versions.some((each) => !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(each, wayBack.release, true));
 }
 function readEarlierFormat(facts) {
     const { snapshot = null, active, pending = [] } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts) ?? {};
@@ -37639,8 +37779,10 @@ function explainUnusable(host, { verdict, findings }) {
 /* harmony export */   I: () => (/* binding */ isOnlyAgent)
 /* harmony export */ });
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35498);
-/* harmony import */ var _fault_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50418);
+/* harmony import */ var _core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9775);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
+/* harmony import */ var _fault_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50418);
+
 
 
 
@@ -37652,12 +37794,12 @@ function checkLeftoverKeys({ hosts }, { keys }, isHealthy) {
     const hostsWithKeys = [];
     for (const host of hosts) {
         const found = keys.get(host.name);
-        if (found?.kind === 'known' && found.value.paths.length > 0)
+        if (found?.kind === 'known' && !found.value.paths.every(_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .isManifest */ .Yh))
             hostsWithKeys.push(host);
         const wasServer = host.current?.clusterId != null;
         if (found?.kind === 'unknown' && wasServer) {
             const cause = `The former server ${host.name} could not be checked for CA keys: ${found.why}.`;
-            warnings.push((0,_fault_js__WEBPACK_IMPORTED_MODULE_1__/* .warning */ .$e)('leftover-keys', [host.name], `${cause} Fix that, then run this again.`));
+            warnings.push((0,_fault_js__WEBPACK_IMPORTED_MODULE_2__/* .warning */ .$e)('leftover-keys', [host.name], `${cause} Fix that, then run this again.`));
         }
     }
     if (hostsWithKeys.length > 0)
@@ -37665,12 +37807,12 @@ function checkLeftoverKeys({ hosts }, { keys }, isHealthy) {
     return warnings;
 }
 function warnAboutKeys(hosts, isHealthy) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOf */ .eZ)(hosts);
-    const list = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .listOf */ .c3)(hosts);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(hosts);
+    const list = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .listOf */ .c3)(hosts);
     const cause = `A former server's CA keys and data remain on ${list}, where a job with root access could read them.`;
     if (!isHealthy)
-        return (0,_fault_js__WEBPACK_IMPORTED_MODULE_1__/* .warning */ .$e)('leftover-keys', names, `${cause} Keep them until the cluster is healthy.`);
-    return (0,_fault_js__WEBPACK_IMPORTED_MODULE_1__/* .warning */ .$e)('leftover-keys', names, `${cause} To delete them, run:`, ...names.map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .purgeKeys */ .IT));
+        return (0,_fault_js__WEBPACK_IMPORTED_MODULE_2__/* .warning */ .$e)('leftover-keys', names, `${cause} Keep them until the cluster is healthy.`);
+    return (0,_fault_js__WEBPACK_IMPORTED_MODULE_2__/* .warning */ .$e)('leftover-keys', names, `${cause} To delete them, run:`, ...names.map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .purgeKeys */ .IT));
 }
 
 
@@ -40409,7 +40551,7 @@ async function runOnServerFiles(own, project, confirmed) {
         return (0,known/* unknown */.L5)(error ?? 'the host has no k3s container');
     const location = locateDatastore(project);
     if (location.kind === 'none')
-        return (0,known/* known */.eO)(purge_keys/* NO_LEFTOVER_KEYS */.t);
+        return (0,known/* known */.eO)(purge_keys/* NO_LEFTOVER_KEYS */.tm);
     if (location.kind === 'unreadable')
         return (0,known/* unknown */.L5)(`the volume ${location.source} depends on a variable`);
     const enter = location.kind === 'volume' ? `in_volume ${(0,quoting/* quote */.hD)(location.source)}` : `in_container ${(server ?? container).id}`;
@@ -47018,7 +47160,7 @@ async function withConfidentialOutput(context, command) {
 
 /***/ }),
 
-/***/ 91612:
+/***/ 17059:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -47752,10 +47894,215 @@ function sshAddresses({ after, kept, inventory }) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/diff/hidden-variables.js
 var hidden_variables = __webpack_require__(56100);
-// EXTERNAL MODULE: ./lib/core/fleet/topology/removed-variables.js
-var removed_variables = __webpack_require__(75364);
+// EXTERNAL MODULE: ./lib/core/inventory/commit-reader.js
+var commit_reader = __webpack_require__(61351);
+// EXTERNAL MODULE: ./lib/core/inventory/exports.js
+var inventory_exports = __webpack_require__(91283);
+// EXTERNAL MODULE: ./lib/core/inventory/paths.js
+var paths = __webpack_require__(99600);
 // EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
 var variables_files = __webpack_require__(8763);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
+// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 2 modules
+var candidates = __webpack_require__(82028);
+// EXTERNAL MODULE: ./lib/core/fleet/inventory-search/search.js
+var search = __webpack_require__(42820);
+// EXTERNAL MODULE: ./lib/core/inventory/templates.js + 1 modules
+var templates = __webpack_require__(90105);
+// EXTERNAL MODULE: ./lib/core/fleet/diff/compare-clusters.js + 1 modules
+var compare_clusters = __webpack_require__(82479);
+;// CONCATENATED MODULE: ./lib/core/fleet/diff/vanished.js
+
+
+
+
+
+function listVanished(before, base, head) {
+    const { servers = [], agents = [], hosts = [] } = before.groups ?? {};
+    return before.hosts.flatMap(({ name: host }) => {
+        const onlyIn = (one, other) => [...servers, ...agents, ...hosts].filter((group) => one.groups.hostsOf(group).has(host) && !other.groups.hostsOf(group).has(host));
+        const groups = onlyIn(head, base).length === 0 ? onlyIn(base, head) : [];
+        const variables = head.groups.hosts.has(host) ? listLostVariables(host, base, head) : [];
+        return [...groups.map((name) => ({ kind: 'group', host, name })), ...variables];
+    });
+}
+function listLostVariables(host, base, head) {
+    const matters = (name) => ((0,fleet_variables/* isKnownVariable */.m)(name) && !(0,fleet_variables/* isLoginVariable */.s4)(name)) || fleet_variables/* VERSION_VARIABLES */.jF.includes(name);
+    const names = new Set(base.namesOf(host).filter(matters));
+    const lost = [];
+    for (const name of names) {
+        const [was] = base.valuesOf(host, name);
+        if (was === undefined)
+            continue;
+        for (const template of (0,inventory_value/* textsIn */.Ej)(was.written).filter(templates/* isTemplate */.Fl))
+            for (const [word] of template.matchAll(/\w+/g))
+                names.add(word);
+        const now = head.valuesOf(host, name);
+        const written = now[0]?.written;
+        if ((0,external_node_util_.isDeepStrictEqual)(written, was.written))
+            continue;
+        const hasLeftGroup = was.group !== null && head.groups.get(was.group) && !head.groups.hostsOf(was.group).has(host);
+        const isEditedInPlace = now.some(({ source }) => source === was.source) && !(0,inventory_value/* textsIn */.Ej)(written ?? null).some(templates/* isTemplate */.Fl);
+        if (!hasLeftGroup && !isEditedInPlace)
+            lost.push({ kind: 'variable', host, name, file: was.file });
+    }
+    return lost;
+}
+function changesHosts(before, after) {
+    if (!after.valid)
+        return true;
+    const { changes, pairs } = (0,compare_clusters/* compareClusters */.$)(before, after);
+    const hasOtherSettings = (host) => {
+        const old = pairs.get(host.name);
+        const hasOtherVersion = host.k3sVersion !== null && host.k3sVersion.text !== old?.k3sVersion?.text;
+        return (hasOtherVersion ||
+            (old?.sources.has(`${fleet_variables/* PREFIX */.H3}tls_sans`) === true && !(0,external_node_util_.isDeepStrictEqual)(old.tlsSans, host.tlsSans)));
+    };
+    return changes.some(({ kind }) => kind !== 'connection') || after.hosts.some(hasOtherSettings);
+}
+
+;// CONCATENATED MODULE: ./lib/core/fleet/diff/unread-edits.js
+
+
+
+
+
+
+
+
+
+
+const MAY_BE_READ = /(?:^|\/)[^/.~]+$|\.(?:ya?ml|json|ini|toml|cfg|txt|vault|py|sh)$/i;
+async function withUnreadFileProblems(fleet, commits) {
+    const { base, head, inputs } = commits;
+    const path = head.fleet.inventory ?? base.fleet.inventory;
+    const source = head.inventory === null && path !== null ? (0,paths/* inventoryAt */.oW)(head.files.entries, path) : null;
+    const inventory = source === null ? head.inventory : await (0,candidates/* readInventory */.zw)(head.files, inputs, source);
+    const { inventory: baseInventory } = base;
+    if (baseInventory === null || inventory === null)
+        return fleet;
+    const isBrought = (path) => commits.isEdited(path) || ((0,variables_files/* variablesFolderOf */.Tg)(path) !== null && isPartOf(baseInventory, path));
+    const check = async (after) => {
+        const before = (0,continuity/* findBaseCluster */.J7)(after, fleet, base.fleet) ?? (after.readable ? undefined : base.fleet.clusters[0]);
+        const hasBrokenFile = after.problems.some(({ namesFile, code }) => namesFile && code !== 'no-cluster');
+        if (before === undefined || hasBrokenFile)
+            return after;
+        const vanished = listVanished(before, baseInventory, inventory);
+        if (vanished.length === 0 || !changesHosts(before, after))
+            return after;
+        const search = { ...commits, baseInventory, inventory, vanished, isBrought };
+        const suspect = findLockedFile(search) ?? (await findUnreadFile(search));
+        if (suspect === undefined)
+            return after;
+        const isEnabled = before.isEnabled && !after.isEnabled ? null : after.isEnabled;
+        const warnings = after.warnings.filter(({ code, file }) => code === 'unread-variables' && file === suspect.item.file && file !== suspect.file);
+        return { ...after, isEnabled, valid: false, problems: [describeSuspect(suspect, inputs)], warnings };
+    };
+    return { ...fleet, clusters: await Promise.all(fleet.clusters.map(check)) };
+}
+function findLockedFile({ vanished, baseInventory, inventory }) {
+    for (const item of vanished.filter(({ kind }) => kind === 'variable')) {
+        const unchanged = baseInventory.lockedFilesOf(item.host).map(({ text }) => text);
+        const locked = inventory.lockedFilesOf(item.host).find(({ names, text }) => !names && !unchanged.includes(text));
+        if (locked !== undefined)
+            return { file: locked.file, item, kind: 'locked' };
+    }
+    return undefined;
+}
+async function findUnreadFile(search) {
+    const { head, inputs, inventory, vanished, isBrought } = search;
+    const { entries } = head.files;
+    const isSample = (path) => (0,paths/* isExample */.tG)((0,paths/* folderOf */.yS)(path)) && !inventory.paths.some(paths/* isExample */.tG);
+    const unread = [...entries.keys()].filter((path) => !isPartOf(inventory, path) && !isSample(path));
+    const mayBeCopy = (path) => (0,variables_files/* variablesFolderOf */.Tg)(path) === null
+        ? (0,paths/* hasInventoryName */.EY)(path) && !(0,paths/* isExample */.tG)(path)
+        : inputs.playbookDir == null && isOwnFile(path);
+    const texts = unread.filter((path) => (isBrought(path) || mayBeCopy(path)) && MAY_BE_READ.test(path) && (0,paths/* isSmallFile */.II)(entries, path));
+    const contents = await head.files.read([...inventory.paths, ...texts]);
+    const links = unread.filter((path) => entries.get(path)?.type !== 'file' && isBrought(path) && isOwnFile(path));
+    const suspects = [
+        ...links.flatMap((file) => {
+            const item = vanished.find(({ kind }) => kind === 'variable' || !/(?:group|host)_vars/.test(file));
+            return item === undefined ? [] : { file, item, kind: 'link' };
+        }),
+        ...texts.flatMap((file) => examine(file, contents, search) ?? []),
+    ];
+    if (suspects.length === 0)
+        return undefined;
+    const others = await listOtherInventories(search);
+    const isOfOtherCluster = (file) => !isPartOf(search.baseInventory, file) && others.some((other) => isPartOf(other, file));
+    return suspects.find(({ file }) => !isOfOtherCluster(file));
+}
+async function listOtherInventories({ base, baseInventory, inputs }) {
+    const all = await (0,search/* listInventories */.hd)(base.files, { ...inputs, clusterGroups: [] });
+    return all
+        .map(({ inventory }) => inventory)
+        .filter(({ paths }) => !paths.some((path) => isPartOf(baseInventory, path)));
+}
+function isPartOf({ paths, folders }, path) {
+    const folder = (0,variables_files/* variablesFolderOf */.Tg)(path);
+    return folder === null ? paths.includes(path) : folders.includes(folder);
+}
+function isOwnFile(path) {
+    return !paths/* NOT_SEARCHED */.iZ.test(`${(0,variables_files/* variablesFolderOf */.Tg)(path) ?? path.replace(/[^/]*$/, '')}/`);
+}
+function examine(file, contents, search) {
+    const { inventory, inputs, vanished, isBrought } = search;
+    const text = new TextDecoder().decode(contents.get(file));
+    const isOpaque = isBrought(file) && ((0,commit_reader/* isEncrypted */.p)(text) || ((0,inventory_exports/* isDynamic */.Q)(text) && (0,paths/* hasInventoryName */.EY)(file)));
+    const assigned = new Set(text
+        .replace(/^\s*#.*/gm, '')
+        .matchAll(/\b(\w+)["']?\s*[:=]/g)
+        .map(([, name]) => name));
+    const mayList = (0,variables_files/* variablesFolderOf */.Tg)(file) === null && vanished.some(({ kind }) => kind === 'group');
+    const reader = new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword);
+    const merged = mayList && /^\[|hosts|children|^\$ANSIBLE/m.test(text)
+        ? new inventory_inventory/* Inventory */.r([...inventory.paths, file], reader, [])
+        : null;
+    const holds = ({ kind, host, name }) => {
+        if (kind === 'group')
+            return merged?.groups.hostsOf(name).has(host) === true;
+        return assigned.has(name) && (0,variables_files/* appliesTo */.Gl)(file, host, inventory.groups) !== false;
+    };
+    const mayHold = ({ kind, host }) => kind === 'group' ? (0,paths/* hasInventoryName */.EY)(file) : (0,variables_files/* appliesTo */.Gl)(file, host, inventory.groups) !== false;
+    const held = vanished.find(holds);
+    const item = held ?? (isOpaque ? vanished.find(mayHold) : undefined);
+    return item && { file, item, kind: held ? 'text' : 'opaque' };
+}
+function describeSuspect(suspect, inputs) {
+    const { file, item, kind } = suspect;
+    const gone = item.kind === 'group' ? `${item.host} is gone from the group ${item.name}` : `${item.name} of ${item.host} is gone`;
+    const wayOut = kind === 'text' ? 'delete it there too' : 'make it in a later commit, once the rest is applied';
+    const message = `${gone}, but may only have moved to ${file}, ${explain(suspect, inputs)} If you mean that change, ${wayOut}.`;
+    const code = item.kind === 'group' ? 'unread-inventory' : 'unread-variables';
+    return {
+        code: kind === 'locked' ? 'vault-locked' : code,
+        message,
+        namesFile: true,
+        file,
+        line: null,
+        hosts: [item.host],
+    };
+}
+function explain({ file, item, kind }, inputs) {
+    if (kind === 'locked')
+        return `which is encrypted. Set the ${(0,option_names/* option */.uK)('vault-password')}, or keep the variable unencrypted.`;
+    if (kind === 'link')
+        return 'which is a symbolic link or a submodule. Replace it with a regular file or directory.';
+    const folder = (0,variables_files/* variablesFolderOf */.Tg)(file);
+    let fix = 'Move the variable into the inventory, or into its group_vars or host_vars.';
+    if (folder !== null)
+        fix = `If your playbook uses that file, set the ${(0,option_names/* optionNoun */.Ev)()} "${(0,option_names/* bareOptionValue */.NK)('playbook-dir', folder || '.')}".`;
+    else if (item.kind === 'group' && inputs.inventory === null)
+        fix = "List all of the inventory's files, or their directory, under inventory in ansible.cfg.";
+    else if (item.kind === 'group')
+        fix = `Set the ${(0,option_names/* option */.uK)('inventory')} to a directory that has all of the inventory's files.`;
+    return `which fleet-role does not read. ${fix}`;
+}
+
+// EXTERNAL MODULE: ./lib/core/fleet/topology/removed-variables.js
+var removed_variables = __webpack_require__(75364);
 // EXTERNAL MODULE: ./lib/engine/revisions/fleet-reader.js + 2 modules
 var fleet_reader = __webpack_require__(12410);
 // EXTERNAL MODULE: ./node_modules/diff/libesm/diff/array.js
@@ -47794,7 +48141,7 @@ async function findTip(repository, spec, head) {
     return tip;
 }
 async function findLinesAtHead(merge, head) {
-    const paths = (0,fleet_reader/* changedFiles */.Y)(merge.paths, merge.files, head);
+    const paths = (0,fleet_reader/* changedFiles */.Y_)(merge.paths, merge.files, head);
     const [inMerge, inHead] = [await merge.files.read(paths), await head.read(paths)];
     return paths.map((path) => ({
         path,
@@ -47817,8 +48164,6 @@ function matchLines(inMerge, inHead) {
     return lines;
 }
 
-// EXTERNAL MODULE: ./lib/core/inventory/paths.js
-var paths = __webpack_require__(99600);
 ;// CONCATENATED MODULE: ./lib/engine/revisions/work-tree.js
 
 async function readWorkTree(repository, { inventory, playbookDir }) {
@@ -47853,8 +48198,9 @@ async function withoutLineEndingChanges(changed, commit, workTree) {
 
 
 
+
 async function readFleets(repository, { requested, files, ignoredInventory, base, newerCommits }, settings, mask, sops, audience = 'others') {
-    const reader = new fleet_reader/* FleetReader */.G(repository, settings, mask, sops, audience);
+    const reader = new fleet_reader/* FleetReader */.Gq(repository, settings, mask, sops, audience);
     const at = (commit) => readAsBase(reader, commit, ignoredInventory);
     const { commit, unreadable, pullRequest } = base;
     let before = commit === null ? { ...plan_inputs/* NO_BASE */.GX, unreadable } : await at(commit);
@@ -47876,7 +48222,7 @@ async function readFleets(repository, { requested, files, ignoredInventory, base
     }
     const changed = listEditedFiles(atBase, atHead);
     return {
-        head: checkAgainstBase(atBase, atHead, settings),
+        head: await checkAgainstBase(atBase, atHead, settings),
         headSince: async (earlier) => checkAgainstBase(await reader.readEarlierCommit(earlier), atHead, settings),
         inventory: atHead.inventory,
         confidential: reader.confidential,
@@ -47925,7 +48271,7 @@ async function listUncommittedFiles(repository, reader, head, settings) {
     const local = await reader.read(files, head.fleet.inventory);
     return withoutLineEndingChanges(listEditedFiles(head, local), head.files, files);
 }
-function checkAgainstBase(base, head, settings) {
+async function checkAgainstBase(base, head, settings) {
     const before = base?.fleet ?? null;
     const isStillListed = (name, host) => {
         if (!head.inventory?.groups.hosts.has(name))
@@ -47939,14 +48285,17 @@ function checkAgainstBase(base, head, settings) {
         fleet = (0,continuity/* withContinuityProblems */.Xm)(fleet, before, isStillListed);
     fleet = (0,continuity/* withOrphanedVarsWarnings */.$N)(fleet, head.paths, isGroupInBase, isGroupInHead);
     fleet = (0,hidden_variables/* withHiddenFileWarnings */.m)(fleet, base?.paths ?? head.paths, head.paths);
-    fleet = (0,continuity/* withVaultProblems */.rG)(fleet, before, head.inventory?.locked ?? new Set());
-    return checkEdit({ ...head, fleet }, base, listEditedFiles(base, head));
+    fleet = checkEdit({ ...head, fleet }, base, listEditedFiles(base, head));
+    if (base === null)
+        return fleet;
+    const isEdited = (path) => (0,fleet_reader/* isChanged */.Hq)(path, base.files, head.files);
+    return withUnreadFileProblems(fleet, { base, head, inputs: settings, isEdited });
 }
 function listEditedFiles(base, head) {
     if (base === null)
         return [];
     const relevant = [base, head].flatMap(({ paths, inventory }) => inventory === null ? paths : (0,variables_files/* withoutIgnoredFiles */.Ym)(paths, inventory.groups));
-    return (0,fleet_reader/* changedFiles */.Y)(relevant, base.files, head.files);
+    return (0,fleet_reader/* changedFiles */.Y_)(relevant, base.files, head.files);
 }
 
 // EXTERNAL MODULE: ./lib/engine/revisions/secrets/decrypt-sops.js
@@ -48017,11 +48366,12 @@ function chooseCommitRules(settings, event, io, { head }) {
     const isPush = io.env.GITHUB_EVENT_NAME === 'push';
     const isOnlyForMerges = settings.requireReviewedPlan === 'merges';
     const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
+    const rules = { mayBeSuperseded, isPush, findPullRequest: access === 'writes' ? io.findReview : undefined };
     if (!isApply || !settings.requireReviewedPlan || isExempt)
-        return { mayBeSuperseded, isPush };
+        return rules;
     const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
     const listEarlierRuns = isPush ? io.listEarlierRuns : undefined;
-    return { mayBeSuperseded, isPush, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
+    return { ...rules, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
 }
 
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/io.js
@@ -48061,12 +48411,9 @@ function createInputs(settings, event, io, { head, base }) {
     return (0,plan_inputs/* planInputs */.Zp)(head, base, { preview });
 }
 function createIntent(settings, run, io) {
-    const { rollout } = settings;
     return {
         ...run,
-        rollout: rollout === 'servers' || rollout === 'all',
-        rolloutAgents: rollout === 'all',
-        skipsRollout: rollout === 'none',
+        rollout: settings.rollout,
         host: settings.host,
         drain: settings.drain,
         drainTimeoutSeconds: settings.drainTimeout,
@@ -48657,8 +49004,8 @@ function isRestartRequested(evidence) {
     const { entry, intent, desired } = evidence;
     if (intent.maintenance !== undefined)
         return (intent.host ?? entry.host.name) === entry.host.name;
-    if (intent.rollout)
-        return true;
+    if (intent.rollout !== 'declared')
+        return intent.rollout !== 'none';
     return desired.cluster.settings?.rollsOut === true && needsRollout(evidence);
 }
 function needsRollout(evidence) {
@@ -49172,7 +49519,7 @@ function withRollback(state, names) {
     return {
         ...state,
         desired: { ...state.desired, hosts },
-        intent: { ...intent, skipsRollout: true, rollsBack: names },
+        intent: { ...intent, rollsBack: names },
     };
 }
 
@@ -49213,7 +49560,7 @@ class RunView {
         let state = stateOf(this.#assessment);
         const { failures, failedHosts } = this.#outcome;
         if (failures.length > 0)
-            state = { ...state, intent: { ...state.intent, skipsRollout: true, failedHosts } };
+            state = { ...state, intent: { ...state.intent, failedHosts } };
         if (this.rollback === null)
             return state;
         const { hosts, upgrade } = this.rollback;
@@ -49425,10 +49772,14 @@ var reconcile_clients = __webpack_require__(25417);
 var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/messages/manual.js
 var manual = __webpack_require__(24604);
+// EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
+var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/core/state/observed/host.js
 var observed_host = __webpack_require__(81098);
 // EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
 var workloads = __webpack_require__(71623);
+// EXTERNAL MODULE: ./lib/core/state/purge-keys.js
+var purge_keys = __webpack_require__(9775);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/way-back.js
 var way_back = __webpack_require__(35461);
 ;// CONCATENATED MODULE: ./lib/core/state/upgrade/backups.js
@@ -49464,6 +49815,7 @@ var leftover_keys = __webpack_require__(78847);
 
 
 
+
 function planPurge(name, facts, status, evidence) {
     const { cluster } = facts.state.desired;
     const empty = { ...(0,plan_plan/* emptyPlan */.n7)(cluster), purpose: [{ kind: 'purge-keys', hosts: [name] }] };
@@ -49490,7 +49842,7 @@ function planPurge(name, facts, status, evidence) {
         steps.unshift({ action: 'snapshot', host: server.name, why: `The data on ${name} may be the latest backup.` });
     return {
         ...empty,
-        notes,
+        notes: [...facts.hosts.flatMap((host) => (host.name === name ? (0,former_servers/* wayBackNotes */.c3)(facts, host) : [])), ...notes],
         steps: steps.map((step, index) => ({ ...step, number: index + 1, voters: null, state: 'to-come' })),
     };
 }
@@ -49738,6 +50090,8 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
+
+
 async function executeStep(step, context) {
     const host = context.facts.host(step.host);
     if (host === undefined)
@@ -49833,12 +50187,13 @@ function noteBackup(host, path, context) {
 }
 async function deleteKeys(step, host, context) {
     const { clients, notes } = context;
+    const isDue = (path) => step.paths !== undefined || !(0,purge_keys/* isManifest */.Yh)(path);
     let { paths } = step;
     if (paths === undefined) {
         const found = await clients.hosts.listKeys(host.host);
         if (found.kind === 'unknown')
             return (0,step_result/* failed */.g)(`The files could not be listed: ${found.why}.`);
-        paths = found.value.paths;
+        paths = found.value.paths.filter(isDue);
         notes.push(...listRemainingSecrets(host.name, found.value, host.service('server')?.snapshotDir));
     }
     const result = await executeOnHost({ ...step, paths }, host, context);
@@ -49847,7 +50202,11 @@ async function deleteKeys(step, host, context) {
     const left = await clients.hosts.listKeys(host.host);
     if (left.kind === 'unknown')
         return (0,step_result/* failed */.g)(`The result could not be checked: ${left.why}.`);
-    return left.value.paths.length === 0 ? step_result.OK : (0,step_result/* failed */.g)(`These remain: ${left.value.paths.join(', ')}.`);
+    const remaining = left.value.paths.filter(isDue);
+    if (remaining.length > 0)
+        return (0,step_result/* failed */.g)(`These remain: ${remaining.join(', ')}.`);
+    notes.push(...(0,former_servers/* keptManifestNotes */.nh)(host.name, left.value.paths));
+    return step_result.OK;
 }
 function describeCopiedVolumes({ host, role }) {
     const former = role === 'server' ? 'agent' : 'server';
@@ -50444,8 +50803,6 @@ function memberCountNotes({ members, hosts }) {
     return [{ code: 'node-state', message, hosts: [] }];
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
-var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unfinished-migration.js
 var unfinished_migration = __webpack_require__(92134);
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/sqlite-migration.js
@@ -50804,8 +51161,8 @@ async function finish(run, formerAgents) {
 
 // EXTERNAL MODULE: ./lib/core/report/step-descriptions.js
 var step_descriptions = __webpack_require__(21688);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 16 modules
-var invocation_context = __webpack_require__(91612);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 18 modules
+var invocation_context = __webpack_require__(17059);
 ;// CONCATENATED MODULE: ./lib/engine/commands/confirmation/confirm-plans.js
 
 
@@ -50861,6 +51218,10 @@ function hasNothingToRecord(assessment) {
         return true;
     return intent.relation === 'same' && (0,last_applied_record/* isSameWork */.cq)((0,deferred_work/* storedWork */.RD)(facts), (0,pending_work/* workAfterSuccess */.D$)(facts, input.baseCommit));
 }
+function withConfirmedDeletions(assessment, steps) {
+    const announcedDeletions = (0,step_properties/* listHostsOfSelectedSteps */.dv)(steps, ['purge-keys']);
+    return { ...assessment, intent: { ...assessment.intent, announcedDeletions } };
+}
 const IMPACT = { harmless: 0, interrupts: 1, changesRole: 2, deletesData: 3 };
 function rateImpact(step) {
     if (step.action === 'purge-keys')
@@ -50892,9 +51253,12 @@ function limitToConfirmed(confirmed, options = { hasStarted: false }) {
     };
 }
 
+// EXTERNAL MODULE: ./lib/core/operations/rollout.js
+var operations_rollout = __webpack_require__(20087);
 // EXTERNAL MODULE: ./lib/core/report/summary/unfinished-run.js
 var unfinished_run = __webpack_require__(89492);
 ;// CONCATENATED MODULE: ./lib/engine/commands/execution/failures.js
+
 
 
 
@@ -50910,10 +51274,7 @@ function findOwnCommand({ event: { mode }, settings }) {
     const { host, rollout, ignorePreflight, forceUnreachable, allowRollback, abandon } = settings;
     if (settings.command !== null)
         return null;
-    const rolloutAgents = rollout === 'all';
-    let switches = { forceUnreachable, allowRollback, abandon };
-    if (rollout === 'servers' || rolloutAgents)
-        switches = { ...switches, rollout: true, rolloutAgents };
+    let switches = { ...operations_rollout/* ROLLOUT_SWITCHES */.h[rollout], forceUnreachable, allowRollback, abandon };
     if (ignorePreflight.length > 0)
         switches = { ...switches, ignorePreflight };
     switch (mode) {
@@ -51024,14 +51385,16 @@ function executeCluster(run, assessment, index) {
     const clients = access.clients((waitsFor, waitLimit) => io.progress(report, { waitsFor, waitLimit }));
     const wasConfirmed = io.confirm !== undefined;
     const shownEarlier = run.options.confirmedSteps?.[index];
-    const limit = limitToConfirmed(shownEarlier ?? plans[index]?.steps ?? [], { hasStarted: shownEarlier !== undefined });
-    return io.during('Checking the cluster', () => applyCluster(assessment, {
+    const shown = shownEarlier ?? plans[index]?.steps ?? [];
+    const limit = limitToConfirmed(shown, { hasStarted: shownEarlier !== undefined });
+    const asConfirmed = (each) => (wasConfirmed ? withConfirmedDeletions(each, shown) : each);
+    return io.during('Checking the cluster', () => applyCluster(asConfirmed(assessment), {
         ...clients,
         runCommand: run.options.runCommand,
         checkSteps: wasConfirmed ? limit : undefined,
         signal: io.signal,
         retryTimeoutSeconds: settings.stepTimeout,
-        assess: (input) => access.assess(input, clients),
+        assess: async (input) => asConfirmed(await access.assess(input, clients)),
         progress(plan, change) {
             report = () => buildReport({ ...run, plans: plans.with(index, plan()) });
             io.progress(report, { change });
@@ -51096,8 +51459,8 @@ var after_apply = __webpack_require__(22672);
 
 
 
-function upgradesAnyCluster({ inputs }) {
-    return inputs.some(({ desired }) => desired.cluster.settings?.upgradesOnApply);
+function upgradesAnyCluster({ inputs, intent }) {
+    return intent.rollout !== 'none' && inputs.some(({ desired }) => desired.cluster.settings?.upgradesOnApply);
 }
 async function applyAndUpgrade(context, access, assessments) {
     const forecasts = await forecastUpgrades(context, access, assessments);
@@ -51227,7 +51590,7 @@ function selectForNodeOperation(context) {
         const names = (0,lists/* formatList */.ki)(requested.map(({ desired }) => desired.cluster.name));
         throw new errors/* UserError */.yo(`fleet-role does not manage ${names}. Set fleet_role_enabled: true and apply it first.`);
     }
-    return { ...context, inputs, intent: { ...context.intent, skipsRollout: true, forceUnreachable: false } };
+    return { ...context, inputs, intent: { ...context.intent, rollout: 'declared', forceUnreachable: false } };
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/commands/drain.js
@@ -51921,7 +52284,7 @@ async function assessRecovery(assessment, options, clients) {
         const nonMembers = (0,lists/* namesOf */.eZ)(facts.hosts.filter((host) => (0,absence/* isListedWithoutMember */.O$)(facts, host)));
         request = { ...request, nonMembers, evidence: await inspectWorkingCluster(facts, options, clients) };
     }
-    const overrides = { drain: 'none', skipsRollout: true, allowRollback: false };
+    const overrides = { drain: 'none', rollout: 'declared', allowRollback: false };
     return { ...assessment, request, intent: { ...assessment.intent, ...overrides, recovery: request } };
 }
 async function inspectOutage(facts, options, clients) {
@@ -52828,8 +53191,8 @@ var base_commit = __webpack_require__(51549);
 var origin = __webpack_require__(2328);
 // EXTERNAL MODULE: ./lib/engine/revisions/fleet-reader.js + 2 modules
 var fleet_reader = __webpack_require__(12410);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 16 modules
-var invocation_context = __webpack_require__(91612);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 18 modules
+var invocation_context = __webpack_require__(17059);
 // EXTERNAL MODULE: ./lib/adapters/github/earlier-runs.js
 var earlier_runs = __webpack_require__(86317);
 // EXTERNAL MODULE: ./lib/adapters/github/state-record.js
@@ -52978,7 +53341,7 @@ async function readMerge({ repository, fleets, settings, event, io, }) {
     if (target === undefined)
         return { effect: await (0,merge_effect/* findMergeEffect */.p)(after, fleets.head.inventory) };
     const before = fleets.base.commit === null ? { ...after, entries: new Map() } : await repository.files(fleets.base.commit);
-    const changedPaths = (0,fleet_reader/* changedFiles */.Y)([...before.entries.keys(), ...after.entries.keys()], before, after);
+    const changedPaths = (0,fleet_reader/* changedFiles */.Y_)([...before.entries.keys(), ...after.entries.keys()], before, after);
     const workflow = /\.github\/workflows\/[^@]+/.exec(io.env.GITHUB_WORKFLOW_REF ?? '')?.[0];
     const effect = await (0,merge_effect/* findMergeEffect */.p)(after, settings.inventory, { ...target, changedPaths, workflow });
     return { effect, branch: target.branch };
@@ -53080,8 +53443,10 @@ function listWork({ cluster, purpose, refusals }) {
 /* harmony export */   a: () => (/* binding */ createWaitLog),
 /* harmony export */   d: () => (/* binding */ createStepLog)
 /* harmony export */ });
-/* harmony import */ var _core_report_formats_paragraph_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70702);
-/* harmony import */ var _core_report_step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(21688);
+/* harmony import */ var _core_plan_notes_former_servers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(40973);
+/* harmony import */ var _core_report_formats_paragraph_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(70702);
+/* harmony import */ var _core_report_step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(21688);
+
 
 
 const SILENCE_MILLISECONDS = 25_000;
@@ -53093,9 +53458,11 @@ function createStepLog(logger, columns) {
         tick,
         step(step, total) {
             const prefix = step.isRollback ? 'Rollback:' : `${step.number}/${total} `;
-            const line = `${prefix} ${(0,_core_report_step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStep */ .E)(step)}`;
+            const line = `${prefix} ${(0,_core_report_step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__/* .describeStep */ .E)(step)}`;
             const isFolded = step.action === 'run-command';
             logger.group(null);
+            for (const { message } of (0,_core_plan_notes_former_servers_js__WEBPACK_IMPORTED_MODULE_0__/* .deletedKeysNotes */ .XC)([step]))
+                print(() => logger.info(`Warning: ${message}`));
             print(() => (isFolded ? logger.group(line) : logger.info(line)));
         },
     };
@@ -53107,7 +53474,7 @@ function createWaitLog(logger, columns) {
         write();
     };
     const printIndented = (text) => {
-        const lines = columns ? (0,_core_report_formats_paragraph_js__WEBPACK_IMPORTED_MODULE_0__/* .wrap */ .LV)(text, columns - WAIT_INDENT.length, '') : [text];
+        const lines = columns ? (0,_core_report_formats_paragraph_js__WEBPACK_IMPORTED_MODULE_1__/* .wrap */ .LV)(text, columns - WAIT_INDENT.length, '') : [text];
         for (const line of lines)
             print(() => logger.info(WAIT_INDENT + line));
     };
@@ -53329,7 +53696,7 @@ class Progress {
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
 /* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32388);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(91612);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(17059);
 
 
 
@@ -53401,6 +53768,10 @@ var facts = __webpack_require__(82032);
 var declared_lost = __webpack_require__(74145);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
 var known = __webpack_require__(19209);
+// EXTERNAL MODULE: ./lib/core/state/purge-keys.js
+var purge_keys = __webpack_require__(9775);
+// EXTERNAL MODULE: ./lib/core/text/lists.js
+var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/endpoints.js
 var endpoints = __webpack_require__(31525);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/lost-hosts.js
@@ -53495,6 +53866,7 @@ var assess_origin = __webpack_require__(2328);
 
 
 
+const MAX_COMMITS = 1000;
 const hostIn = (cluster, name) => cluster.hosts.find((host) => host.name === name);
 const declaredRole = (cluster, host) => hostIn(cluster, host)?.role ?? 'nobody';
 const declaredAddress = (cluster, host) => hostIn(cluster, host)?.connection.host;
@@ -53508,9 +53880,8 @@ function reviewNoChange(removedName, requirement) {
 async function findReviewedChanges(input, record, { isOnlyForMerges, findPullRequest, listEarlierRuns }, { fleets, repository }) {
     const { cluster, hosts } = input.desired;
     const { commit: head, inventory } = fleets.head;
-    const { removed = [], commits: unfinished = [], deferred = [] } = record?.pending ?? {};
-    const recorded = [...unfinished.toReversed(), input.baseCommit ?? head, ...removed.map(({ commit }) => commit)];
-    const search = { fleets, repository, findPullRequest, earlier: recorded.filter((commit) => commit !== head) };
+    const deferred = record?.pending?.deferred ?? [];
+    const search = { fleets, repository, findPullRequest, earlier: listEarlierCommits(input, record, head) };
     const ofHead = await findPullRequest([head], inventory);
     const accepted = new Set();
     const reasons = new Set();
@@ -53566,6 +53937,34 @@ async function findReviewedChanges(input, record, { isOnlyForMerges, findPullReq
         reason: [...reasons].join(' ') || ofHead.reason,
         exemptsManualRuns: isOnlyForMerges,
     };
+}
+async function findAnnouncedDeletions(input, record, demoted, history) {
+    const { cluster } = input.desired;
+    const { commit: head, inventory } = history.fleets.head;
+    const search = { ...history, earlier: listEarlierCommits(input, record, head) };
+    const announced = [];
+    try {
+        for (const host of demoted) {
+            const matchesHead = (0,assess_origin/* compareWithHead */.i)(cluster, (each) => declaredRole(each, host), history.fleets);
+            let ofOrigin = await findReviewOfEdit([matchesHead], search);
+            if (record?.pending?.deferred.includes(host))
+                ofOrigin ??= await findReviewOfOrigin(head, MAX_COMMITS, matchesHead, search);
+            const reviews = [await history.findPullRequest([head], inventory), ...(ofOrigin ? [ofOrigin] : [])];
+            const hasNoCheck = reviews.every(({ isDirectPush }) => isDirectPush);
+            if (hasNoCheck || reviews.some((each) => each.includes(cluster.name, host, 'purge')))
+                announced.push(host);
+        }
+    }
+    catch (error) {
+        if (!(error instanceof errors/* UserError */.yo))
+            throw error;
+    }
+    return announced;
+}
+function listEarlierCommits({ baseCommit }, record, head) {
+    const { removed = [], commits: unfinished = [] } = record?.pending ?? {};
+    const recorded = [...unfinished.toReversed(), baseCommit ?? head, ...removed.map(({ commit }) => commit)];
+    return recorded.filter((commit) => commit !== head);
 }
 async function findReviewOfEdit(comparisons, search) {
     for (const matchesHead of comparisons) {
@@ -53628,6 +54027,8 @@ async function findSupersession(fleets) {
 
 
 
+
+
 function factsOf({ input, intent, observed }) {
     return new facts/* Facts */.A({ desired: input.desired, intent, observed });
 }
@@ -53670,6 +54071,9 @@ async function assess(declared, options, knownHosts) {
         review = reviewNoChange(applied.removedName, reviewRequirement);
     else if (reviewRequirement)
         review = await findReviewedChanges(input, record, reviewRequirement, options);
+    const { findPullRequest } = options;
+    const announcedDeletions = findPullRequest &&
+        (await findAnnouncedDeletions(input, record, listDemoted(facts), { ...options, findPullRequest }));
     return {
         input,
         observed: { ...observed, leader },
@@ -53682,8 +54086,13 @@ async function assess(declared, options, knownHosts) {
             withdrawal,
             supersession,
             review,
+            announcedDeletions,
         },
     };
+}
+function listDemoted(facts) {
+    const wasServer = (host) => host.isMember || host.node?.hasServerMetadata === true;
+    return (0,lists/* namesOf */.eZ)(facts.hosts.filter((host) => host.desiredRole === 'agent' && wasServer(host) && (0,purge_keys/* losesServerToken */.Xu)(facts, host)));
 }
 function listServersWithRecord({ cluster, hosts }, { fleets }) {
     const atHead = fleets.head.clusters.find(({ name, valid }) => valid && name === cluster.name);
@@ -54014,7 +54423,7 @@ const ENDPOINT_RETRY_SECONDS = 10;
 const ANY_INTENT = {
     mode: 'drift',
     host: null,
-    rollout: false,
+    rollout: 'declared',
     drain: 'none',
     drainTimeoutSeconds: 0,
     forceUnreachable: false,
@@ -57374,8 +57783,9 @@ function once(work, keyOf = () => '') {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  G: () => (/* binding */ FleetReader),
-  Y: () => (/* binding */ changedFiles)
+  Gq: () => (/* binding */ FleetReader),
+  Y_: () => (/* binding */ changedFiles),
+  Hq: () => (/* binding */ isChanged)
 });
 
 // EXTERNAL MODULE: ./lib/adapters/hosts/remote/redact-secrets.js
@@ -57478,7 +57888,7 @@ class FleetReader {
         return reading;
     }
     async readHead(files, base) {
-        const isEdited = (path) => base !== null && changedFiles([path], base.files, files).length > 0;
+        const isEdited = (path) => base !== null && isChanged(path, base.files, files);
         const baseInventory = base?.fleet.inventory ?? null;
         const enabledBefore = base !== null && (0,fleet_fleet/* hasEnabledCluster */.Ui)(base.fleet) ? baseInventory : null;
         const head = await this.read(files, baseInventory, { ...this.#settings, enabledBefore }, isEdited);
@@ -57522,7 +57932,10 @@ function hasOtherNodes(one, other) {
     return nodesOf(one).some((node) => !known.has(node));
 }
 function changedFiles(paths, one, other) {
-    return [...new Set(paths)].filter((path) => one.entries.get(path)?.oid !== other.entries.get(path)?.oid).sort();
+    return [...new Set(paths)].filter((path) => isChanged(path, one, other)).sort();
+}
+function isChanged(path, one, other) {
+    return one.entries.get(path)?.oid !== other.entries.get(path)?.oid;
 }
 
 

@@ -83,7 +83,7 @@ const SHARED_HELP: Readonly<Record<string, string>> = {
   'k3s-mirror': "Base URL of k3s releases, with each file at URL/VERSION/FILE. Defaults to k3s's releases on GitHub.",
   branch: 'Branch whose newest commit is applied. By default, the commit that you have checked out is applied.',
   rollout:
-    'Include the restarts that new guards, settings or join URLs need. Use all to activate the guards of agents too, and none to override fleet_role_rollout.',
+    'Include the restarts that new guards, settings or join URLs need. Use all to activate the guards of agents too, and none, or --no-rollout, to override fleet_role_rollout and fleet_role_upgrade.',
 };
 
 /** The options that the Action does not have, or that mean more on a command line. */

@@ -1,5 +1,5 @@
-// `node test/conformance/conformance.mjs [INVENTORIES [SEED]]` compares how fleet-role and ansible-core read random
-// inventories. It prints each difference with its inventory and exits with status 1 if there are any.
+// `node test/conformance/conformance.mjs [INVENTORIES [SEED]]` compares how fleet-role and each installed ansible-core
+// read random inventories. It prints each difference with its inventory and exits with status 1 if there are any.
 import '../../scripts/typescript.mjs';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,15 +9,19 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { inventories, PASSWORD } from './inventories.mjs';
+import { ANSIBLE_DIRECTORIES } from './versions.mjs';
 
-const { CommitReader } = await import('#core/inventory/commit-reader.js');
-const { Inventory } = await import('#core/inventory/inventory.js');
+const { readInventory } = await import('#core/fleet/inventory-search/candidates.js');
+const { inventoryAt } = await import('#core/inventory/paths.js');
+const { commitOf } = await import('../helpers/commit-files.ts');
 const [count = 200, seed = 1] = process.argv.slice(2).map(Number);
 
 /** Groups with their ordered hosts, and each host's variables, in the format of read_with_ansible.py. */
-function read({ files, inventory }) {
-  const contents = new Map(Object.entries(files).map(([path, text]) => [path, Buffer.from(text)]));
-  const ours = new Inventory([inventory], new CommitReader(contents, PASSWORD));
+async function read({ files, inventory }, readsIni) {
+  const commit = commitOf(files);
+  const source = inventoryAt(commit.entries, inventory);
+  const own = source.files.filter((file) => readsIni || file === inventory || !file.endsWith('.ini'));
+  const ours = await readInventory(commit, { vaultPassword: PASSWORD, playbookDir: '.' }, { ...source, files: own });
   if (ours.problems.length > 0) return { problems: ours.problems.map(({ message }) => message) };
   const names = ['all', 'ungrouped', ...ours.groups.named.map(({ name }) => name)];
   const resolvedOf = (host, name) => {
@@ -67,23 +71,27 @@ try {
     return JSON.stringify({ root, inventory, password: PASSWORD });
   });
   const script = fileURLToPath(new URL('read_with_ansible.py', import.meta.url));
-  const ansible = spawnSync('/usr/bin/python3', [script], {
-    input: asked.join('\n'),
-    encoding: 'utf8',
-    maxBuffer: 2 ** 28,
-  });
-  const answers = ansible.stdout.trim().split('\n');
-  if (answers.length !== count) throw new Error(`ansible-core answered ${answers.length} times: ${ansible.stderr}`);
-  const wrong = samples.filter((sample, index) => {
-    const [ours, theirs] = [read(sample), JSON.parse(answers[index])];
-    const differing = differences(ours, theirs);
-    if (differing.length === 0) return false;
-    for (const [path, text] of Object.entries(sample.shown)) console.log(`--- ${path}\n${text.trimEnd()}`);
-    console.log(`${differing.join('\n')}\n`);
-    return true;
-  });
-  console.log(`${count} inventories (seed ${seed}): ${wrong.length} differ from ansible-core.`);
-  process.exitCode = wrong.length > 0 ? 1 : 0;
+  if (ANSIBLE_DIRECTORIES.length === 0) throw new Error('ansible-core is not installed.');
+  for (const directory of ANSIBLE_DIRECTORIES) {
+    const options = { input: asked.join('\n'), encoding: 'utf8', maxBuffer: 2 ** 28 };
+    const { stdout, stderr } = spawnSync(`${directory}/python3`, [script], options);
+    const [version, ...answers] = stdout
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    if (answers.length !== count) throw new Error(`ansible-core answered ${answers.length} times: ${stderr}`);
+    const readsIni = Number(version.split('.')[1]) >= 19;
+    let wrong = 0;
+    for (const [index, sample] of samples.entries()) {
+      const differing = differences(await read(sample, readsIni), answers[index]);
+      if (differing.length === 0) continue;
+      wrong++;
+      for (const [path, text] of Object.entries(sample.shown)) console.log(`--- ${path}\n${text.trimEnd()}`);
+      console.log(`${differing.join('\n')}\n`);
+    }
+    console.log(`${count} inventories (seed ${seed}): ${wrong} differ from ansible-core ${version}.`);
+    if (wrong > 0) process.exitCode = 1;
+  }
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -108,7 +108,21 @@ const FORMS = {
   'hosts.json': (list) => JSON.stringify(yaml(list)),
   hosts: ini,
   'inventory/hosts.ini': ini,
+  'inventory/hosts': ini,
+  'inventory/k3s/hosts': ini,
 };
+
+/** Further files of an inventory directory. Their names test the order, and what Ansible skips. */
+const others = fc.array(
+  fc.tuple(
+    fc.constantFrom(
+      ...['a', 'k3s-b', 'k3s/z', 'z.ini', 'z.json', 'z.yml', 'k3s.d/a'],
+      ...['.a', '.old/a', 'a~', 'a.bak', 'a.cfg', 'a.orig', 'a.txt', 'old.bak/a', 'vars_plugins/a'],
+    ),
+    groups,
+  ),
+  { maxLength: 3 },
+);
 
 /** Variables files, each with a target, a file layout and content. */
 const beside = fc.record({
@@ -117,21 +131,26 @@ const beside = fc.record({
     ...GROUPS.map((name) => `group_vars/${name}`),
     ...HOSTS.map((name) => `host_vars/${name}`),
   ),
-  form: fc.constantFrom('', '.yml', '.json', '/main.yml', '/z.yaml'),
+  form: fc.constantFrom('', '.yml', '.json', '/main.yml', '/main/a.yml', '/main-b', '/z.yaml', '/.a.yml', '/a.txt'),
+  // The root is the playbook's directory.
+  folder: fc.constantFrom('', 'inventory/', 'inventory/', 'inventory/k3s/'),
   isVaulted: fc.boolean(),
   variables,
 });
 
 /** Generates commits with one inventory: its path and the content of every file. */
 export const inventories = fc
-  .tuple(fc.constantFrom(...Object.keys(FORMS)), groups, fc.array(beside, { maxLength: 4 }))
-  .map(([inventory, list, extras]) => {
-    const folder = inventory.includes('/') ? 'inventory/' : '';
-    const files = { [inventory]: FORMS[inventory](list) };
+  .tuple(fc.constantFrom(...Object.keys(FORMS)), groups, fc.array(beside, { maxLength: 8, size: 'max' }), others)
+  .map(([first, list, extras, more]) => {
+    const files = { [first]: FORMS[first](list) };
+    const inventory = /^inventory.*hosts$/.test(first) ? 'inventory' : first;
+    for (const [name, own] of inventory === first ? [] : more)
+      files[`inventory/${name}`] = (FORMS[name.replace('z.', 'hosts.')] ?? ini)(own);
     const shown = { ...files };
-    for (const { of, form, isVaulted, variables: vars } of extras) {
-      // A file and a directory with the same name are out of scope.
-      if (Object.keys(files).some((path) => path.startsWith(`${folder}${of}`))) continue;
+    for (const { of, form, folder, isVaulted, variables: vars } of extras) {
+      // No file system has a file and a directory with the same name.
+      const clashes = (path) => (form === '' ? path.startsWith(`${folder}${of}/`) : path === `${folder}${of}`);
+      if (Object.keys(files).some(clashes)) continue;
       const text = form === '.json' ? JSON.stringify(vars) : stringify(vars, { version: '1.1' });
       shown[`${folder}${of}${form}`] = text;
       files[`${folder}${of}${form}`] = isVaulted ? new Vault({ password: PASSWORD }).encryptSync(text, '') : text;

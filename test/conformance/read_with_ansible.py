@@ -1,4 +1,7 @@
-"""Reads inventories with ansible-core. Input ({"root", "inventory", "password"}) and output are JSON Lines."""
+"""Reads inventories with ansible-core. Input ({"root", "inventory", "password"}) and output are JSON Lines.
+
+The first line of the output is the version.
+"""
 import json
 import sys
 
@@ -6,6 +9,8 @@ from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultSecret
+from ansible.plugins import loader as plugins
+from ansible.release import __version__
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
@@ -27,10 +32,14 @@ def read(root, inventory, password):
 
 def value_of(loader, known, name):
     try:
-        return {"value": Templar(loader, variables=known).template(known[name], fail_on_undefined=True)}
+        return {"value": Templar(loader, variables=known).template(known[name])}
     except AnsibleError:
         return {"unresolved": True}
 
 
+# Since 2.15, a program has to do this itself.
+if hasattr(plugins, "init_plugin_loader"):
+    plugins.init_plugin_loader()
+print(json.dumps(__version__))
 for line in sys.stdin:
     print(json.dumps(read(**json.loads(line)), default=str), flush=True)

@@ -1,6 +1,7 @@
 // What a run on the model is asked to do. Tests are not type-checked, so a request that was written out here would lack
 // each field that the product gains. The commands' own constructors build them instead.
 
+import type { Switches } from '#core/operations/remedy.js';
 import type { MaintenanceMode } from '#core/operations/restart-record.js';
 import { readSettings, type Settings } from '#core/settings/settings.js';
 import type { Intent, MaintenanceRequest } from '#core/state/cluster-state.js';
@@ -17,6 +18,13 @@ export const INTENT: Intent = {
   ...createIntent(DEFAULTS, { mode: 'apply', head: 'head', repository: 'fleet' }, { workstation: {} } as Io),
   relation: 'forward',
 };
+
+/** The value that the switches of an advised command stand for. */
+export function rolloutOf({ rollout, rolloutAgents, noRollout }: Switches): Intent['rollout'] {
+  if (noRollout) return 'none';
+  if (rolloutAgents) return 'all';
+  return rollout ? 'servers' : 'declared';
+}
 
 /** `run` replaces the random ID, so that a test can be replayed. */
 export function recoveryOptions(run: string, settings: Partial<Settings>): RecoveryOptions {

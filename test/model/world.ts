@@ -58,7 +58,7 @@ import {
   Violation,
 } from './oracles.js';
 import { checkRestartsNamed, checkWording, wordsOf } from './report-oracles.js';
-import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
+import { INTENT, maintenanceRequest, recoveryOptions, rolloutOf } from './requests.js';
 import { checkOnlyOutdatedDrained, checkOutdatedNamed, checkSettingsClaim, listOutdatedNodes } from './settings.js';
 import { findSnapshot, type Snapshot, type Snapshots, snapshotOf } from './snapshots.js';
 import {
@@ -471,9 +471,8 @@ export class World {
 
 function requestOf(command: Command, { playbook }: RunOptions): Partial<Intent> & Pick<Intent, 'mode'> {
   if (command.kind !== 'maintenance') {
-    const { kind: mode, rollout, rolloutAgents, noRollout, ...switches } = command;
-    const requested = rolloutAgents ? 'all' : 'servers';
-    return { mode, ...switches, ...(rollout && { rollout: requested }), ...(noRollout && { rollout: 'none' }) };
+    const { kind: mode, ...switches } = command;
+    return { mode, ...switches, rollout: rolloutOf(command) };
   }
   const { mode, host = null, abandon = false, onlyOutdated = false, ignorePreflight = [] } = command;
   const settings = { host, abandon, onlyOutdated, ...(playbook && { command: 'a playbook', allowUnchanged: true }) };

@@ -6,6 +6,8 @@ const observerTest = (name: string) => ({ file: 'test/engine/reconcile/executor/
 
 const keysTest = (name: string) => ({ file: 'test/engine/commands/former-server-keys.long.test.ts', name });
 
+const keptTest = (name: string) => ({ file: 'test/engine/commands/kept-archive.long.test.ts', name });
+
 const OBSERVATIONS: readonly Mutation[] = [
   {
     name: "observation: a drain rests on the servers' earlier health",
@@ -207,6 +209,48 @@ const TRUST: readonly Mutation[] = [
     from: ' && isEtcdHealthy',
     to: '',
     test: keysTest('another server dies'),
+  },
+  {
+    name: 'trust: a merge deletes an archive that its check has not announced',
+    file: 'src/engine/reconcile/assess/review.ts',
+    from: 'hasNoCheck || ',
+    to: 'true || ',
+    test: { file: 'test/engine/commands/merge-prediction/merge-sequences.long.test.ts', name: 'systemd' },
+  },
+  {
+    name: 'trust: an apply deletes an archive that its prompt has not shown',
+    file: 'src/engine/commands/execution/reconcile-fleet.ts',
+    from: 'wasConfirmed ? withConfirmedDeletions',
+    to: 'false ? withConfirmedDeletions',
+    test: keptTest('at the prompt'),
+  },
+  {
+    name: 'trust: a demotion deletes the way back from a minor upgrade',
+    file: 'src/core/plan/role-change/delete-keys.ts',
+    from: ' || mayHoldWayBack(facts, host)',
+    to: '',
+    test: { file: 'test/model/incidents/upgrades.test.ts', name: 'the snapshot for a minor upgrade' },
+  },
+  {
+    name: 'trust: a demotion deletes an archive during a halted release',
+    file: 'src/core/state/upgrade/way-back.ts',
+    from: ' || versions.some((each) => isHalted(facts, each))',
+    to: '',
+    test: keptTest('halted release'),
+  },
+  {
+    name: "trust: a demotion deletes the owner's manifests",
+    file: 'src/engine/reconcile/executor/execute-step.ts',
+    from: '!isManifest(path)',
+    to: 'true',
+    test: keptTest('manifests and static pods'),
+  },
+  {
+    name: 'trust: a demotion deletes the archive on a host that keeps the server token',
+    file: 'src/core/state/purge-keys.ts',
+    from: 'runsUnderSystemd && ',
+    to: '',
+    test: keysTest('a Mac keeps'),
   },
   {
     name: 'trust: a demotion deletes the archive without a snapshot of its own',

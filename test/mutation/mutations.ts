@@ -3,6 +3,7 @@ import { COLLECTION_MUTATIONS } from './collection-mutations.ts';
 import { EXECUTOR_MUTATIONS } from './executor-mutations.ts';
 import { GITHUB_MUTATIONS } from './github-mutations.ts';
 import { GUARD_MUTATIONS } from './guard-mutations.ts';
+import { INVENTORY_MUTATIONS } from './inventory-mutations.ts';
 import type { Mutation } from './mutate.ts';
 import { RECOVERY_MUTATIONS } from './recovery-mutations.ts';
 import { RESTART_MUTATIONS } from './restart-mutations.ts';
@@ -16,6 +17,7 @@ const COMMAND_MUTATIONS = [
   ...RESTART_MUTATIONS,
   ...GITHUB_MUTATIONS,
   ...COLLECTION_MUTATIONS,
+  ...INVENTORY_MUTATIONS,
 ];
 
 export const MUTATIONS = [...GUARD_MUTATIONS, ...COMMAND_MUTATIONS];

@@ -137,6 +137,11 @@ export function isReadVariable(name: string): boolean {
   return isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
 }
 
+/** An offline plan is the same without such a variable. */
+export function isLoginVariable(name: string): boolean {
+  return [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].includes(name) && !name.endsWith('_host');
+}
+
 /** Free-form values that may contain a token or a password. */
 const SENSITIVE = new Set([...FLAG_VARIABLES, 'ansible_ssh_common_args', 'ansible_ssh_extra_args']);
 

@@ -86,6 +86,10 @@ const NO_VALUES: readonly Variable[] = [];
  * is reported as a problem with a file and line.
  */
 export class Inventory {
+  /** The inventory's files, in Ansible's order. */
+  readonly paths: readonly string[];
+  /** The directories whose `group_vars` and `host_vars` apply, lowest precedence first. */
+  readonly folders: readonly string[];
   readonly groups = new Groups();
   /** Problems in the inventory files, excluding variables files. */
   readonly problems: readonly Problem[];
@@ -123,13 +127,15 @@ export class Inventory {
     },
   };
 
-  /**
-   * `paths` are the inventory's files, in Ansible's order. `tree` lists all files of the commit, in which the playbook
-   * directory is detected if `playbookDir` is null.
-   */
-  constructor(paths: readonly string[], reader: CommitReader, playbookDir: string | null = null, tree = reader.paths) {
+  constructor(
+    paths: readonly string[],
+    reader: CommitReader,
+    folders = variablesFolders({ path: '', files: paths }, reader.paths, null),
+  ) {
+    this.paths = paths;
+    this.folders = folders;
     this.#reader = reader;
-    this.#layers = new VariableLayers(this.groups, reader, variablesFolders(paths, tree, playbookDir));
+    this.#layers = new VariableLayers(this.groups, reader, folders);
     this.problems = [...paths.flatMap((path) => this.#addFile(path, paths)), ...this.groups.finish()];
     this.#keepSecrets();
   }

@@ -25,6 +25,8 @@ export interface InventorySource {
   readonly path: string;
   /** A plugin or a script is followed by its export. */
   readonly files: readonly string[];
+  /** The directories that were named instead of their files. */
+  readonly directories?: readonly string[];
 }
 
 /** The search assumes that larger files are not inventories. */
@@ -35,9 +37,9 @@ export const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|g
 const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vagrant|old|backup|bak|copy)(?:[/._-]|$)/i;
 /** A file directly or indirectly under `inventory/`, or one with `hosts` or `inventory` in its name. */
 export const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
-/** Files that Ansible ignores in an inventory directory. */
+/** The files and subdirectories that ansible-core 2.22 ignores in an inventory directory. */
 const IGNORED_BY_ANSIBLE =
-  /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars\/.*|[^/]*(?:\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~))$/;
+  /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars|vars_plugins|[^/]*(?:\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry)|~))(?:\/|$)/;
 
 /** Whether a path looks like an example, which is used only if there is no other inventory. */
 export function isExample(path: string): boolean {
@@ -62,26 +64,26 @@ export function inventoryAt(entries: Entries, path: string): InventorySource | n
   const normal = normalizePath(path);
   if (normal === null) return null;
   if (entries.has(normal)) return { path: normal, files: withExports(entries, [normal]) };
-  const within = normal === '' ? '' : `${normal}/`;
-  const files = [...entries.keys()].filter((each) => each.startsWith(within)).sort();
-  const read = files.filter(
-    (file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && entries.get(file)?.type === 'file',
-  );
-  return read.length === 0 ? null : { path: normal, files: withExports(entries, read) };
+  const read = listDirectory(entries, normal).filter((file) => entries.get(file)?.type === 'file');
+  return read.length === 0 ? null : { path: normal, files: withExports(entries, read), directories: [normal] };
 }
 
-/** The `.ini` files in an inventory directory. ansible-core ignores them up to 2.18, and reads them from 2.19. */
-export function iniFilesIn(entries: Entries, { path, files }: InventorySource): readonly string[] {
-  if (entries.has(path)) return [];
-  const within = joinPath(path, '');
-  const isRead = (name: string): boolean => !IGNORED_BY_ANSIBLE.test(name) && !/(?:^|\/)\./.test(name);
-  return [...entries.keys()].filter(
-    (file) =>
-      file.startsWith(within) &&
-      file.endsWith('.ini') &&
-      !files.includes(file) &&
-      isRead(file.slice(within.length, -4)),
-  );
+/** What Ansible reads in an inventory directory, in its order. That includes symbolic links and submodules. */
+export function listDirectory(entries: Entries, directory: string): readonly string[] {
+  const within = joinPath(directory, '');
+  return [...entries.keys()]
+    .filter((path) => path.startsWith(within) && !IGNORED_BY_ANSIBLE.test(path.slice(within.length)))
+    .sort(compareAsAnsible);
+}
+
+/** Ansible sorts each directory by itself, so `a/z.yml` precedes `a.yml`. */
+export function compareAsAnsible(one: string, other: string): number {
+  return one.replaceAll('/', '\0') < other.replaceAll('/', '\0') ? -1 : 1;
+}
+
+/** The inventory directory through which Ansible finds this file. Undefined if the file was named itself. */
+export function directoryOf({ directories }: InventorySource, file: string): string | undefined {
+  return directories?.find((directory) => file.startsWith(joinPath(directory, '')));
 }
 
 export function isSmallFile(entries: Entries, path: string): boolean {

@@ -86,7 +86,8 @@ function readConfiguredSources(
     }
     // The sources of one ansible.cfg are one inventory, which is named after the first.
     const path = sources[0]?.path;
-    if (path !== undefined) byPath.set(path, { path, files: sources.flatMap(({ files }) => files) });
+    const directories = sources.flatMap((source) => source.directories ?? []);
+    if (path !== undefined) byPath.set(path, { path, files: sources.flatMap(({ files }) => files), directories });
   }
   return { configured: [...byPath.values()], missing };
 }

@@ -2,7 +2,16 @@
 // the playbook, so the playbook's directory has to be found too.
 
 import type { Groups } from './groups.js';
-import { type Entries, folderOf, type InventorySource, isExample, joinPath, NOT_SEARCHED } from './paths.js';
+import {
+  compareAsAnsible,
+  directoryOf,
+  type Entries,
+  folderOf,
+  type InventorySource,
+  isExample,
+  joinPath,
+  NOT_SEARCHED,
+} from './paths.js';
 
 /** A file whose own name suggests an inventory, wherever it is. */
 const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;
@@ -15,19 +24,22 @@ export function filesToRead(
 ): string[] {
   const paths = places.flatMap(({ files }) => files);
   const all = [...entries.keys()];
-  const folders = new Set(places.flatMap(({ files }) => variablesFolders(files, all, playbookDir)));
-  const isVariables = (path: string): boolean => {
-    const parts = /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path);
-    return parts !== null && folders.has(parts[1] ?? '');
-  };
-  return [...new Set([...paths, ...all.filter(isVariables)])];
+  const folders = new Set<string | null>(places.flatMap((source) => variablesFolders(source, all, playbookDir)));
+  return [...new Set([...paths, ...all.filter((path) => folders.has(variablesFolderOf(path)))])];
+}
+
+/** The directory whose `group_vars` or `host_vars` contain this path. Null for any other path. */
+export function variablesFolderOf(path: string): string | null {
+  return /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? null;
 }
 
 /** The directories with variables that are not read, except those of another inventory, an example or a role. */
 export function otherVariablesFolders(entries: Entries, source: InventorySource): readonly string[] {
   const all = [...entries.keys()];
-  const read = variablesFolders(source.files, all, null);
-  const besideInventories = new Set(all.filter((path) => HAS_INVENTORY_FILE_NAME.test(path)).map(folderOf));
+  const read = variablesFolders(source, all, null);
+  const isOtherInventory = (path: string): boolean =>
+    HAS_INVENTORY_FILE_NAME.test(path) && !source.files.includes(path);
+  const besideInventories = new Set(all.filter(isOtherInventory).map(folderOf));
   return [...foldersWithVariables(all)].filter(
     (folder) =>
       !read.includes(folder) &&
@@ -38,16 +50,16 @@ export function otherVariablesFolders(entries: Entries, source: InventorySource)
 }
 
 function foldersWithVariables(all: readonly string[]): ReadonlySet<string> {
-  return new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
+  return new Set(all.flatMap((path) => variablesFolderOf(path) ?? []));
 }
 
 /** The `group_vars` and `host_vars` entries that are symbolic links or submodules, and so cannot be read. */
 export function linkedVariables(
   entries: Entries,
-  inventory: readonly string[],
+  source: InventorySource,
   playbookDir: string | null = null,
 ): readonly string[] {
-  const folders = new Set([...inventory.map(folderOf), playbookDir]);
+  const folders = new Set([...inventoryFolders(source), playbookDir]);
   return [...entries.keys()].filter((path) => /(?:^|\/)(?:group|host)_vars$/.test(path) && folders.has(folderOf(path)));
 }
 
@@ -68,19 +80,24 @@ function playbookFoldersAbove(folder: string): readonly string[] {
   return parents.flatMap((parent) => [joinPath(parent, 'playbooks'), parent]);
 }
 
+/** Ansible looks for variables in an inventory directory itself, and not in its subdirectories. */
+export function inventoryFolders(source: InventorySource): readonly string[] {
+  return [...new Set(source.files.map((file) => directoryOf(source, file) ?? folderOf(file)))];
+}
+
 /**
  * The directories whose `group_vars/` and `host_vars/` apply, lowest precedence first: the inventory directories, then
- * the playbook directory. `inventory` lists the inventory's files, and `all` those of the commit.
+ * the playbook directory. `all` lists the files of the commit.
  */
 export function variablesFolders(
-  inventory: readonly string[],
+  source: InventorySource,
   all: readonly string[],
   playbookDir: string | null,
 ): readonly string[] {
-  const own = [...new Set(inventory.map(folderOf))];
+  const own = inventoryFolders(source);
   if (playbookDir !== null) return [...own.filter((folder) => folder !== playbookDir), playbookDir];
   const withVariables = foldersWithVariables(all);
-  const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, inventory) ?? []);
+  const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, source.files) ?? []);
   return [...new Set([...own, ...detected])];
 }
 
@@ -137,6 +154,13 @@ export function findHiddenFiles(paths: Iterable<string>): readonly HiddenFile[] 
   });
 }
 
+/** Whether a file in `group_vars` or `host_vars` is for this host. Null for any other path. */
+export function appliesTo(path: string, host: string, groups: Groups): boolean | null {
+  const [kind, name] = VARIABLES_FILE.exec(path)?.[1]?.split('/').slice(-2) ?? [];
+  if (name === undefined) return null;
+  return kind === 'host_vars' ? name === host : groups.hostsOf(name).has(host);
+}
+
 /** The hosts that get the variables of a target, such as `prod/group_vars/server`. */
 export function hostsOfTarget(target: string, groups: Groups): readonly string[] {
   const [kind, name = ''] = target.split('/').slice(-2);
@@ -159,7 +183,7 @@ export function withoutIgnoredFiles(paths: readonly string[], groups: Groups): r
 }
 
 function groupByTarget(paths: Iterable<string>): ReadonlyMap<string, readonly VariablesPath[]> {
-  const files = [...paths].sort().flatMap((path) => {
+  const files = [...paths].sort(compareAsAnsible).flatMap((path) => {
     const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
     return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
   });

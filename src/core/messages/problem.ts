@@ -12,6 +12,7 @@ export const PROBLEM_CODES = [
   // Reading files
   'unreadable-file',
   'not-read',
+  'unread-inventory',
   'unread-variables',
   'bad-syntax',
   'bad-structure',

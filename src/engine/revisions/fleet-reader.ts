@@ -84,7 +84,7 @@ export class FleetReader {
 
   /** The base's inventory is tried first, so that an edit that breaks it does not make discovery pick another file. */
   async readHead(files: CommitFiles, base: FleetAtCommit | null): Promise<FleetAtCommit> {
-    const isEdited = (path: string): boolean => base !== null && changedFiles([path], base.files, files).length > 0;
+    const isEdited = (path: string): boolean => base !== null && isChanged(path, base.files, files);
     const baseInventory = base?.fleet.inventory ?? null;
     const enabledBefore = base !== null && hasEnabledCluster(base.fleet) ? baseInventory : null;
     const head = await this.read(files, baseInventory, { ...this.#settings, enabledBefore }, isEdited);
@@ -144,5 +144,9 @@ function hasOtherNodes(one: Fleet, other: Fleet): boolean {
 
 /** Those of `paths` whose content differs between two trees, sorted. */
 export function changedFiles(paths: readonly string[], one: CommitFiles, other: CommitFiles): readonly string[] {
-  return [...new Set(paths)].filter((path) => one.entries.get(path)?.oid !== other.entries.get(path)?.oid).sort();
+  return [...new Set(paths)].filter((path) => isChanged(path, one, other)).sort();
+}
+
+export function isChanged(path: string, one: CommitFiles, other: CommitFiles): boolean {
+  return one.entries.get(path)?.oid !== other.entries.get(path)?.oid;
 }

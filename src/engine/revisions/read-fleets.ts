@@ -3,10 +3,11 @@
 
 import { CommitError, type Repository } from '#adapters/git/repository.js';
 import { checkEdit } from '#core/fleet/diff/check-edit.js';
-import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } from '#core/fleet/diff/continuity.js';
+import { withContinuityProblems, withOrphanedVarsWarnings } from '#core/fleet/diff/continuity.js';
 import { withHiddenFileWarnings } from '#core/fleet/diff/hidden-variables.js';
 import type { MovedBase, TestMerge } from '#core/fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '#core/fleet/diff/removals.js';
+import { withUnreadFileProblems } from '#core/fleet/diff/unread-edits.js';
 import type { Fleet, Host } from '#core/fleet/fleet.js';
 import { findRemovedName } from '#core/fleet/topology/removed-variables.js';
 import type { Inventory } from '#core/inventory/inventory.js';
@@ -14,7 +15,7 @@ import type { SopsDecrypter } from '#core/inventory/sops.js';
 import { withoutIgnoredFiles } from '#core/inventory/variables-files.js';
 import { type Base, NO_BASE } from '#core/plan/inputs/plan-inputs.js';
 import type { Settings } from '#core/settings/settings.js';
-import { changedFiles, type FleetAtCommit, FleetReader } from './fleet-reader.js';
+import { changedFiles, type FleetAtCommit, FleetReader, isChanged } from './fleet-reader.js';
 import { findLinesAtHead } from './pull-request.js';
 import type { Audience, Confidential } from './secrets/confidential.js';
 import type { Commits } from './select-commits.js';
@@ -82,7 +83,7 @@ export async function readFleets(
 
   const changed = listEditedFiles(atBase, atHead);
   return {
-    head: checkAgainstBase(atBase, atHead, settings),
+    head: await checkAgainstBase(atBase, atHead, settings),
     headSince: async (earlier) => checkAgainstBase(await reader.readEarlierCommit(earlier), atHead, settings),
     inventory: atHead.inventory,
     confidential: reader.confidential,
@@ -141,7 +142,7 @@ async function listUncommittedFiles(
 }
 
 /** The head's fleet with the problems and warnings that depend on an earlier commit. */
-function checkAgainstBase(base: FleetAtCommit | null, head: FleetAtCommit, settings: Settings): Fleet {
+async function checkAgainstBase(base: FleetAtCommit | null, head: FleetAtCommit, settings: Settings): Promise<Fleet> {
   const before = base?.fleet ?? null;
   const isStillListed = (name: string, host: Host): boolean => {
     if (!head.inventory?.groups.hosts.has(name)) return false;
@@ -155,8 +156,11 @@ function checkAgainstBase(base: FleetAtCommit | null, head: FleetAtCommit, setti
   if (settings.serverGroups.length === 0) fleet = withContinuityProblems(fleet, before, isStillListed);
   fleet = withOrphanedVarsWarnings(fleet, head.paths, isGroupInBase, isGroupInHead);
   fleet = withHiddenFileWarnings(fleet, base?.paths ?? head.paths, head.paths);
-  fleet = withVaultProblems(fleet, before, head.inventory?.locked ?? new Set());
-  return checkEdit({ ...head, fleet }, base, listEditedFiles(base, head));
+  fleet = checkEdit({ ...head, fleet }, base, listEditedFiles(base, head));
+  if (base === null) return fleet;
+  // This comes last, because a file that was not read would also be the cause of the other problems.
+  const isEdited = (path: string): boolean => isChanged(path, base.files, head.files);
+  return withUnreadFileProblems(fleet, { base, head, inputs: settings, isEdited });
 }
 
 function listEditedFiles(base: FleetAtCommit | null, head: FleetAtCommit): readonly string[] {

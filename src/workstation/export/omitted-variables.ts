@@ -2,14 +2,12 @@
 // `ansible_user`. An export omits those, so the inventory is read with and without them, in memory, and compared.
 
 import { isDeepStrictEqual } from 'node:util';
-import { playbookDirOf } from '#core/fleet/inventory-search/candidates.js';
+import { readInventory } from '#core/fleet/inventory-search/candidates.js';
 import type { FindInputs } from '#core/fleet/read-fleet.js';
 import { declareClusters } from '#core/fleet/topology/clusters.js';
 import { isReadVariable, VERSION_VARIABLES } from '#core/fleet/variables.js';
-import { CommitReader } from '#core/inventory/commit-reader.js';
-import { Inventory } from '#core/inventory/inventory.js';
+import type { Inventory } from '#core/inventory/inventory.js';
 import { type CommitFiles, withExports } from '#core/inventory/paths.js';
-import { filesToRead } from '#core/inventory/variables-files.js';
 import { UserError } from '#core/messages/errors.js';
 import { formatList } from '#core/text/lists.js';
 import { withEdits } from '#workstation/inventory-editor/ignored-files.js';
@@ -39,8 +37,10 @@ export async function checkOmitted(
 ): Promise<readonly string[]> {
   const isRelevant = (name: string): boolean => EXPORTED.includes(name) || affectsRuns(name);
   const withOmitted = exports.map(({ path, listing }) => ({ path, after: formatExport(listing, '', isRelevant) }));
-  const exported = await readInventory(withEdits(files, exports), sources, inputs);
-  const complete = await readInventory(withEdits(files, withOmitted), sources, inputs);
+  const read = (edited: CommitFiles): Promise<Inventory> =>
+    readInventory(edited, inputs, { path: '', files: withExports(edited.entries, sources) });
+  const exported = await read(withEdits(files, exports));
+  const complete = await read(withEdits(files, withOmitted));
 
   const roles = listRoles(complete, inputs);
   const hosts = roles.length > 0 ? roles.map(([name]) => name) : complete.groups.namesOf('all');
@@ -60,12 +60,4 @@ function listRoles(inventory: Inventory, inputs: FindInputs): readonly (readonly
   return declareClusters(inventory, inputs).clusters.flatMap(({ hosts }) =>
     hosts.map(({ name, role }) => [name, role] as const),
   );
-}
-
-async function readInventory(files: CommitFiles, sources: readonly string[], inputs: FindInputs): Promise<Inventory> {
-  const own = withExports(files.entries, sources);
-  const playbookDir = playbookDirOf(inputs);
-  const paths = filesToRead(files.entries, [{ path: '', files: own }], playbookDir);
-  const reader = new CommitReader(await files.read(paths), inputs.vaultPassword, paths, inputs.sops);
-  return new Inventory(own, reader, playbookDir, [...files.entries.keys()]);
 }

@@ -62,7 +62,9 @@ describe('names of the release', () => {
         ? { [`--${name}`]: 'true', [`--no-${name}`]: 'false', [`--${name} false`]: 'false', [`--${name}=true`]: 'true' }
         : { [`--${name} x`]: 'x', [`--${name}=x`]: 'x' };
       for (const [form, value] of Object.entries(forms)) {
-        expect(readCommandLine([...form.split(' '), 'apply'])).toMatchObject({ mode: 'apply', [name]: value });
+        // The changelog has the upgrade step for a typed `--no-rollout`.
+        const expected = name === 'rollout' && value === 'false' ? 'none' : value;
+        expect(readCommandLine([...form.split(' '), 'apply'])).toMatchObject({ mode: 'apply', [name]: expected });
       }
     });
   }

@@ -1,10 +1,11 @@
 import type { Repository } from '#adapters/git/repository.js';
+import { planApplyAndUpgrade } from '#core/plan/apply-and-upgrade.js';
 import { planInputs } from '#core/plan/inputs/plan-inputs.js';
 import { makePlan } from '#core/plan/make-plan.js';
 import { readSettings } from '#core/settings/settings.js';
 import { readFleets } from '#engine/revisions/read-fleets.js';
 import { selectCommits } from '#engine/revisions/select-commits.js';
-import { commitOf } from '../../helpers/commit-files.js';
+import { commitOf, type Tree } from '../../helpers/commit-files.js';
 import type { Files } from '../../helpers/edits.js';
 import { INTENT } from '../../model/requests.js';
 
@@ -15,8 +16,8 @@ export function ini(words: string): Files {
 
 /** Plans an edit of a managed fleet offline and without git. A string is an inventory for `ini`. */
 export async function planEdit(
-  base: Files | string,
-  head: Files | string = base,
+  base: Tree | string,
+  head: Tree | string = base,
   inputs: Readonly<Record<string, string>> = {},
 ) {
   const files = async (commit: string) => {
@@ -33,7 +34,8 @@ export async function planEdit(
   const settings = readSettings((name) => inputs[name] ?? '');
   const commits = await selectCommits(repository, { head: 'head', base: { kind: 'ref', ref: 'base' } }, settings);
   const fleets = await readFleets(repository, commits, settings, () => {});
-  const plans = planInputs(fleets.head, fleets.base).map((input) => makePlan(input, INTENT, null));
+  const compared = planInputs(fleets.head, fleets.base);
+  const plans = compared.map((input) => makePlan(input, INTENT, null));
   const clusters = plans.map(({ cluster }) => cluster);
   const errors = plans.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);
   const warnings = clusters.flatMap((cluster) => cluster.warnings);
@@ -48,6 +50,10 @@ export async function planEdit(
     errorCodes: errors.map(({ code }) => code),
     warningCodes: warnings.map(({ code }) => code),
     warning: (code: string) => warnings.find((each) => each.code === code),
+    listSteps: () =>
+      compared
+        .flatMap((input) => planApplyAndUpgrade(input, INTENT).steps)
+        .map(({ action, host }) => `${action} ${host}`),
     changes: plans.flatMap(({ changes }) => changes.map(({ kind, host }) => `${kind} ${host}`)),
   };
 }

@@ -102,28 +102,3 @@ export function withOrphanedVarsWarnings(head: Fleet, paths: readonly string[], 
 }
 
 type IsGroup = (name: string) => boolean;
-
-/**
- * Adds a problem for each cluster that used values from a file that is now encrypted and listed in `locked`. Without
- * the password, those values would appear to have been removed.
- */
-export function withVaultProblems(head: Fleet, base: Fleet | null, locked: ReadonlySet<string>): Fleet {
-  const clusters = head.clusters.map((cluster) => {
-    const hosts = findBaseCluster(cluster, head, base)?.hosts ?? [];
-    const [value] = hosts.flatMap(({ sources }) =>
-      [...sources].flatMap(([name, { file }]) => (file !== null && locked.has(file) ? [{ name, file }] : [])),
-    );
-    if (value === undefined) return cluster;
-    const message = `${value.file} sets ${value.name} and is now encrypted. Set the ${option('vault-password')}, or keep role and address variables unencrypted.`;
-    const problem: Problem = {
-      code: 'vault-locked',
-      message,
-      namesFile: true,
-      file: value.file,
-      line: null,
-      hosts: [],
-    };
-    return invalidate(cluster, problem);
-  });
-  return { ...head, clusters };
-}

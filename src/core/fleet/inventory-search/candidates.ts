@@ -6,12 +6,13 @@ import { Inventory } from '#core/inventory/inventory.js';
 import { type CommitFiles, type InventorySource, isExample, normalizePath } from '#core/inventory/paths.js';
 import { mayBeInventory } from '#core/inventory/search-rounds.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
-import { filesToRead } from '#core/inventory/variables-files.js';
+import { filesToRead, variablesFolders } from '#core/inventory/variables-files.js';
 import { withHiddenFileProblems } from '../diff/hidden-variables.js';
 import type { GroupInputs } from '../discovery/find-clusters.js';
 import { isK3sName } from '../discovery/group-names.js';
 import type { Cluster } from '../fleet.js';
 import { declareClusters } from '../topology/clusters.js';
+import { readAsAnyVersion } from './ini-files.js';
 import { unreadFiles } from './unread-files.js';
 
 /** The inputs that decide how an inventory is read. */
@@ -70,10 +71,13 @@ export async function scanSources(
   let unclear: Candidate | null = null;
   for (const location of places) {
     if (areGuesses && !mayBeInventory(contents.get(location.path))) continue;
-    const inventory = new Inventory(location.files, reader, playbookDir, tree);
+    const folders = variablesFolders(location, tree, playbookDir);
+    const { inventory, ...declared } = readAsAnyVersion(location, (inventoryFiles) => {
+      const parsed = new Inventory(inventoryFiles, reader, folders);
+      return { inventory: parsed, ...declareClusters(parsed, inputs) };
+    });
     const hasHosts = inventory.groups.hosts.size > 0;
     if (!areGuesses || hasHosts) plausible.push(location);
-    const declared = declareClusters(inventory, inputs);
     const hasClusters = declared.clusters.length > 0;
     const unread = hasClusters ? await unreadFiles(files, location, playbookDir, inventory, declared.clusters) : [];
     // Hidden files get a reader of their own, so that the inventory does not ask for the key to an encrypted one.
@@ -88,6 +92,18 @@ export async function scanSources(
     else if (hasHosts && (unclear === null || (hasK3sGroup(candidate) && !hasK3sGroup(unclear)))) unclear = candidate;
   }
   return { found, broken, unclear, paths: filesToRead(files.entries, plausible, playbookDir) };
+}
+
+/** Reads one inventory and its variables files, without looking for clusters. */
+export async function readInventory(
+  files: CommitFiles,
+  inputs: ReadInputs,
+  source: InventorySource,
+): Promise<Inventory> {
+  const playbookDir = playbookDirOf(inputs);
+  const paths = filesToRead(files.entries, [source], playbookDir);
+  const reader = new CommitReader(await files.read(paths), inputs.vaultPassword, paths, inputs.sops);
+  return new Inventory(source.files, reader, variablesFolders(source, [...files.entries.keys()], playbookDir));
 }
 
 /** Other YAML files, such as Helm values, also have keys like `server` and `hosts`. */

@@ -6,7 +6,14 @@
 // cluster's roles, so a tie is an error, and so is a broken inventory that was probably meant.
 
 import { quoteExportCommand } from '#core/inventory/exports.js';
-import { type CommitFiles, type InventorySource, inventoryAt, isExample } from '#core/inventory/paths.js';
+import {
+  type CommitFiles,
+  type InventorySource,
+  inventoryAt,
+  isExample,
+  listDirectory,
+  normalizePath,
+} from '#core/inventory/paths.js';
 import { configPaths, describeSkipped, type SearchRounds, searchRounds } from '#core/inventory/search-rounds.js';
 import { bareOptionValue, option, optionNoun } from '#core/messages/option-names.js';
 import type { Problem, Warning } from '#core/messages/problem.js';
@@ -50,7 +57,9 @@ export async function readInventoryAt(
   inputs: ReadInputs,
   path: string,
 ): Promise<Candidate | NotFound> {
-  const location = inventoryAt(files.entries, path);
+  // A directory that has only links is read through its first one, whose error then says so.
+  const [link = path] = listDirectory(files.entries, normalizePath(path) ?? path);
+  const location = inventoryAt(files.entries, path) ?? inventoryAt(files.entries, link);
   if (location === null) {
     const message = `The inventory ${path} is not in this commit. Correct the ${option('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
     return { code: 'no-inventory', message, file: null };

@@ -1,6 +1,6 @@
 import { findDumps } from '#core/inventory/dumps.js';
 import type { Inventory } from '#core/inventory/inventory.js';
-import { type CommitFiles, folderOf, type InventorySource, iniFilesIn, joinPath } from '#core/inventory/paths.js';
+import { type CommitFiles, folderOf, type InventorySource, joinPath, listDirectory } from '#core/inventory/paths.js';
 import {
   filesToRead,
   hasUpperCaseExtension,
@@ -24,10 +24,13 @@ export async function unreadFiles(
   clusters: readonly Cluster[],
 ): Promise<readonly Warning[]> {
   const { entries } = files;
-  const links = linkedVariables(entries, source.files, playbookDir).map((file) =>
+  const linkedSources = (source.directories ?? [])
+    .flatMap((directory) => listDirectory(entries, directory))
+    .filter((path) => entries.get(path)?.type !== 'file');
+  const links = [...linkedSources, ...linkedVariables(entries, source, playbookDir)].map((file) =>
     warnAboutFile(file, {
       code: 'not-followed',
-      message: `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
+      message: `${file} is a symbolic link or a submodule, so it is not read. Replace it with a regular file or directory.`,
     }),
   );
   const upperCase = filesToRead(entries, [source], playbookDir)
@@ -38,12 +41,6 @@ export async function unreadFiles(
         message: `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
       }),
     );
-  const ini = iniFilesIn(entries, source).map((file) =>
-    warnAboutFile(file, {
-      code: 'unread-inventory',
-      message: `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
-    }),
-  );
   const dumps = await findDumps(files, source);
   const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
   // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
@@ -52,7 +49,7 @@ export async function unreadFiles(
     .map(({ folder, file }) => unreadFolderWarning(folder, file));
   const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
   const aboutExports = await exportWarnings(files, source, inventory, nodes, dumps);
-  return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
+  return [...links, ...upperCase, ...elsewhere, ...aboutExports];
 }
 
 /**

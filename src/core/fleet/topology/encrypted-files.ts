@@ -4,21 +4,12 @@
 import type { Inventory } from '#core/inventory/inventory.js';
 import type { Problem, VariableProblem, Warning } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
-import { CONNECTION_VARIABLES, HOST_ROLE_VARIABLES, isReadVariable, PASSWORD_VARIABLES } from '../variables.js';
+import { HOST_ROLE_VARIABLES, isLoginVariable, isReadVariable } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
-
-/** An offline plan is the same without these. */
-const LOGIN_VARIABLES: ReadonlySet<string> = new Set(
-  [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].filter((name) => !name.endsWith('_host')),
-);
 
 /** The host's settings that are encrypted, directly or through a template. */
 function lockedSettings({ read }: DeclaredHost): readonly VariableProblem[] {
   return read.connectionReader.locked;
-}
-
-function isLogin(variable: string): boolean {
-  return LOGIN_VARIABLES.has(variable);
 }
 
 /**
@@ -46,7 +37,7 @@ export function encryptedFileWarnings(inventory: Inventory, hosts: readonly Decl
       hosts: affected.map(({ name }) => name),
     });
     if (hidesNames) return warn('Any roles, addresses or logins in it are ignored.');
-    if (!needed.every(isLogin)) return warn(`fleet-role needs these encrypted values: ${needed.join(', ')}.`);
+    if (!needed.every(isLoginVariable)) return warn(`fleet-role needs these encrypted values: ${needed.join(', ')}.`);
     return { ...warn(`Only a run that logs in needs the key, for ${needed.join(', ')}.`), isLiveOnly: true };
   });
 }
@@ -61,7 +52,7 @@ export function encryptedConnectionWarnings(
     .flatMap((host) => lockedSettings(host));
   if (problems[0] === undefined) return [];
   const hosts = [...new Set(problems.flatMap((each) => each.hosts))];
-  const isLiveOnly = problems.every(({ variable }) => isLogin(variable));
+  const isLiveOnly = problems.every(({ variable }) => isLoginVariable(variable));
   const message = `The connection settings of ${listNames(hosts)} are encrypted, so this run did not check them. A run that logs in needs the Vault password.`;
   const warning: Warning = { ...problems[0], code: 'encrypted-file', message, hosts };
   return [isLiveOnly ? { ...warning, isLiveOnly } : warning];

@@ -1,5 +1,6 @@
 import { folderOf, joinPath, normalizePath } from '#core/inventory/paths.js';
 import { configPaths } from '#core/inventory/search-rounds.js';
+import { inventoryFolders } from '#core/inventory/variables-files.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
 
 /** The workflow's `on.push.paths`: filter patterns for every path that can affect a plan. */
@@ -23,13 +24,13 @@ function listInventoryPaths({ source, inputs, files }: Project): Record<'files' 
 
 /** group_vars and host_vars beside the inventory and beside the playbook, including those that do not exist yet. */
 function listVariablesDirectories({ source, inputs }: Project): readonly string[] {
-  const inventoryFolders = source.files.map(folderOf);
+  const own = inventoryFolders(source);
   // Unless its directory is given, the playbook may be in any folder above the inventory, or in `playbooks` there.
   const playbookFolders =
     inputs.playbookDir == null
-      ? inventoryFolders.flatMap(listAncestors).flatMap((folder) => [folder, joinPath(folder, 'playbooks')])
+      ? own.flatMap(listAncestors).flatMap((folder) => [folder, joinPath(folder, 'playbooks')])
       : [normalizePath(inputs.playbookDir) ?? ''];
-  return [...inventoryFolders, ...playbookFolders].flatMap((folder) => [
+  return [...own, ...playbookFolders].flatMap((folder) => [
     joinPath(folder, 'group_vars'),
     joinPath(folder, 'host_vars'),
   ]);

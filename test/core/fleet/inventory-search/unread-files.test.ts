@@ -29,12 +29,51 @@ describe('variables that may be skipped', () => {
   });
 });
 
-test('an .ini file in an inventory directory gets a warning, and is read after the advised rename', async () => {
+describe('an inventory directory', () => {
   const files = { 'inventory/hosts': TEXT, 'inventory/group_vars/all.yml': ON };
-  const plan = (more: object) => planEdit(files, { ...files, ...more }, { inventory: 'inventory' });
-  const warning = (await plan({ 'inventory/edge.ini': '[agent]\nx\n' })).warning('unread-inventory');
-  const [, renamed = ''] = /Rename it to (\S+),/.exec(warning?.message ?? '') ?? [];
-  expect(await plan({ [renamed]: '[agent]\nx\n' })).toMatchObject({ result: 'a b c | x d', warningCodes: [] });
+  const plan = (more: object) => planEdit({ ...files, ...more }, undefined, { inventory: 'inventory' });
+
+  test('is refused if a host depends on an .ini file, and is read after the advised rename', async () => {
+    const { error } = await plan({ 'inventory/edge.ini': '[agent]\nx\n' });
+    expect(error).toMatchObject({ code: 'unread-inventory', message: expect.stringMatching(/2\.19.* about x\./) });
+    const [, renamed = ''] = /Rename it to (\S+),/.exec(error.message) ?? [];
+    expect(await plan({ [renamed]: '[agent]\nx\n' })).toMatchObject({ result: 'a b c | x d', warningCodes: [] });
+  });
+
+  test('does not pass for disabled if only an .ini file enables fleet-role', async () => {
+    const off = { 'inventory/group_vars/all.yml': null, 'group_vars/all/enabled.yml': null };
+    const { cluster } = await plan({ ...off, 'inventory/vars.ini': '[all:vars]\nfleet_role_enabled=true\n' });
+    expect(cluster).toMatchObject({ valid: false, isEnabled: null });
+  });
+
+  test('is read with the .ini files on which no role depends', async () => {
+    const { cluster, warningCodes } = await plan({ 'inventory/logins.ini': '[all:vars]\nansible_user=fleet\n' });
+    expect([cluster.hosts[0].connection.user, warningCodes]).toEqual(['fleet', []]);
+  });
+
+  test('is read if only its .ini files have a cluster', async () => {
+    const split = { 'inventory/hosts': null, 'inventory/a.ini': TEXT, 'inventory/b.ini': '[agent]\nx\n' };
+    expect((await plan(split)).result).toBe('a b c | d x');
+  });
+
+  test.each([
+    ['inventory/ec2.ini', '[ec2]\nregions = all\n', ['unread-inventory']],
+    ['inventory/edge', { link: '../edge' }, ['not-followed']],
+    ['inventory/.old/edge', '[agent]\nx\n', []],
+  ])('is read without %s', async (path, content, warningCodes) => {
+    expect(await plan({ [path]: content })).toMatchObject({ result: 'a b c | d', warningCodes });
+  });
+
+  test('that has only a link says so', async () => {
+    expect((await plan({ 'inventory/hosts': { link: '../hosts' } })).error.message).toContain('links are not followed');
+  });
+
+  test('has no variables in its subdirectories', async () => {
+    const nested = { 'inventory/hosts': null, 'inventory/k3s/hosts': TEXT };
+    const { cluster, warning } = await plan({ ...nested, 'inventory/k3s/group_vars/all.yml': 'api_port: 7443\n' });
+    expect(cluster.settings.apiPort).toBe(6443);
+    expect(warning('unread-variables').message).toContain('playbook-dir: inventory/k3s');
+  });
 });
 
 test('an exported inventory has its unsafe values unwrapped', async () => {

@@ -4,7 +4,7 @@ import { planInputs } from '#core/plan/inputs/plan-inputs.js';
 import { makePlan } from '#core/plan/make-plan.js';
 import { known, unknown } from '#core/state/observed/known.js';
 import { sketchFleet } from '../../../helpers/inventory.js';
-import { INTENT } from '../../../model/requests.js';
+import { INTENT, rolloutOf } from '../../../model/requests.js';
 
 const ON = { role_controller: true };
 const SWAP = { n2: { node_role: 'agent' }, n4: { node_role: 'server' } };
@@ -213,8 +213,8 @@ describe('containers without the guards', () => {
   ])('of the roles %j are all drained and recreated by the advised %s', (roles, command, hosts) => {
     const { notes } = planOf(declared, declared, unguarded(roles));
     expect(notes).toMatchObject([{ code: 'guards-not-in-force', hosts, message: expect.stringContaining(command) }]);
-    const { kind, ...switches } = notes[0].remedy.actions[0];
-    const steps = stepsOf(planOf(declared, declared, unguarded(roles), switches));
+    const rollout = rolloutOf(notes[0].remedy.actions[0]);
+    const steps = stepsOf(planOf(declared, declared, unguarded(roles), { rollout }));
     expect(steps.filter((step) => /^(drain|restart-service) /.test(step))).toEqual(
       hosts.flatMap((name) => [`drain ${name}`, `restart-service ${name}`]),
     );

@@ -1,0 +1,43 @@
+import type { Mutation } from './mutate.js';
+
+const UNREAD = 'src/core/fleet/diff/unread-edits.ts';
+const VANISHED = 'src/core/fleet/diff/vanished.ts';
+const editTest = (name: string) => ({ file: 'test/core/fleet/diff/unread-edits.test.ts', name });
+
+export const INVENTORY_MUTATIONS: readonly Mutation[] = [
+  {
+    name: 'inventory: a variable in a Vault file counts as deleted',
+    file: UNREAD,
+    from: 'findLockedFile(search) ?? ',
+    to: '',
+    test: editTest('is refused, and is read after the advice'),
+  },
+  {
+    name: 'inventory: a switch in a Vault file passes for disabled',
+    file: UNREAD,
+    from: '!after.isEnabled ? null',
+    to: '!after.isEnabled ? false',
+    test: editTest('is not turned off'),
+  },
+  {
+    name: 'inventory: a host cannot move to another cluster',
+    file: UNREAD,
+    from: '!isOfOtherCluster(file)',
+    to: 'true',
+    test: editTest('moves a host to another cluster'),
+  },
+  {
+    name: 'inventory: a server cannot leave the variables of its group',
+    file: VANISHED,
+    from: '!hasLeftGroup && ',
+    to: '',
+    test: editTest('away from the variables of its group'),
+  },
+  {
+    name: 'inventory: an .ini file decides about a host',
+    file: 'src/core/fleet/inventory-search/ini-files.ts',
+    from: 'differing.length === 0',
+    to: 'true',
+    test: { file: 'test/core/fleet/inventory-search/unread-files.test.ts', name: 'depends on an .ini file' },
+  },
+];

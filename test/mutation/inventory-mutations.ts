@@ -40,4 +40,11 @@ export const INVENTORY_MUTATIONS: readonly Mutation[] = [
     to: 'true',
     test: { file: 'test/core/fleet/inventory-search/unread-files.test.ts', name: 'depends on an .ini file' },
   },
+  {
+    name: 'inventory: a role in a Vault file is repaired as drift',
+    file: 'src/core/plan/rules/policy.ts',
+    from: 'checkUnreadRoles(facts, changing) ?? ',
+    to: '',
+    test: { file: 'test/engine/commands/tidied-repository.long.test.ts', name: 'not repaired' },
+  },
 ];

@@ -1,16 +1,34 @@
-import { optionValue } from '#core/messages/option-names.js';
+import { option, optionValue } from '#core/messages/option-names.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import { APPLY, quoteCommands, remedyOf } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isGivenUp } from '#core/state/lost-hosts/absence.js';
+import { storedWork } from '#core/state/lost-hosts/deferred-work.js';
+import { formatList, namesOf } from '#core/text/lists.js';
 
-/** Refuses the role and membership changes that the run's review does not include. */
+/** Refuses the role and membership changes that the run's review does not include, or that rest on a guess. */
 export function checkPolicies(facts: Facts): readonly Refusal[] {
   const { state, hosts, members } = facts;
-  if (state.intent.review === undefined) return [];
   if (!state.observed.isLive || !members.isApiUp) return [];
-  return hosts.filter(changesRoleOrMembership).flatMap((host) => checkReviewed(facts, host) ?? []);
+  const changing = hosts.filter(changesRoleOrMembership);
+  return checkUnreadRoles(facts, changing) ?? changing.flatMap((host) => checkReviewed(facts, host) ?? []);
+}
+
+/**
+ * The last apply may have had the Vault password that this run lacks, and so have given a host the role that is in an
+ * encrypted file. This run would take that role for drift, and repair it.
+ */
+function checkUnreadRoles(facts: Facts, changing: readonly HostFacts[]): readonly Refusal[] | null {
+  const { file } = facts.state.desired.cluster.warnings.find(({ code }) => code === 'encrypted-file') ?? {};
+  const { commits, deferred } = storedWork(facts);
+  const hosts = changing.filter(({ name, entry, desiredRole, runningRole, current }) => {
+    const hasOtherRole = runningRole !== null && runningRole !== desiredRole && current?.roleFile === runningRole;
+    return hasOtherRole && entry.before?.role === desiredRole && !deferred.includes(name);
+  });
+  if (!file || commits.length > 0 || hosts.length === 0) return null;
+  const message = `No edit explains why ${formatList(namesOf(hosts))} would change role. The present roles may be in ${file}, which is encrypted. Set the ${option('vault-password')}.`;
+  return [{ code: 'unknown-state', message, hosts: namesOf(facts.hosts) }];
 }
 
 /** The plan of a merged pull request must have shown the change, and that the host is treated as lost if it is. */

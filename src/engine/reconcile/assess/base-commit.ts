@@ -68,10 +68,10 @@ async function inputForDrift(declared: PlanInput, commit: string, fleets: Fleets
 
 /** A status observes a cluster even if no apply would, because fleet-role is disabled or the edit is invalid. */
 async function inputForStatus(declared: PlanInput, commit: string, fleets: Fleets): Promise<PlanInput> {
-  if (declared.preview) return declared;
   const edit = await readEditSince(commit, declared, fleets);
   const [editProblem] = edit.desired.cluster.problems;
   if (editProblem !== undefined) return { ...declared, editProblem };
+  if (declared.preview) return declared;
   return { ...edit, isUncommitted: await hasUncommittedEdit(declared, fleets) };
 }
 

@@ -245,8 +245,8 @@ var report_document = __webpack_require__(28075);
 var topology = __webpack_require__(18218);
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/confidential-output.js
 var confidential_output = __webpack_require__(71896);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 18 modules
-var invocation_context = __webpack_require__(17059);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 19 modules
+var invocation_context = __webpack_require__(96128);
 // EXTERNAL MODULE: ./lib/engine/commands/status.js
 var commands_status = __webpack_require__(94399);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/ignored-files.js

@@ -11042,9 +11042,10 @@ var variables = __webpack_require__(71185);
 
 
 
+const INI = /\.ini(?=\/|$)/;
 function readAsAnyVersion(source, read) {
     const newer = read(source.files);
-    const iniFiles = source.files.filter((file) => file.endsWith('.ini') && (0,paths/* directoryOf */.jt)(source, file) !== undefined);
+    const iniFiles = source.files.filter((file) => INI.test(file.slice(((0,paths/* directoryOf */.jt)(source, file) ?? file).length)));
     if (iniFiles.length === 0)
         return newer;
     const older = read(source.files.filter((file) => !iniFiles.includes(file)));
@@ -11063,7 +11064,7 @@ function readAsAnyVersion(source, read) {
         return newer;
     const subjects = [...new Set(differing.map((each) => each.slice(0, each.indexOf(' '))))];
     const [is, it] = iniFiles.length === 1 ? ['is', 'it'] : ['are', 'them'];
-    const renamed = (0,lists/* formatList */.ki)(iniFiles.map((file) => file.slice(0, -'.ini'.length)));
+    const renamed = (0,lists/* formatList */.ki)(iniFiles.map((file) => file.replace(INI, '')));
     const message = `${(0,lists/* formatList */.ki)(iniFiles)} ${is} read only by ansible-core 2.19 or newer, so the version decides about ${(0,lists/* listNames */.Zv)(subjects)}. Rename ${it} to ${renamed}, which every version reads, or move ${it} out of the directory.`;
     const problem = {
         code: 'unread-inventory',
@@ -11082,7 +11083,7 @@ function readAsAnyVersion(source, read) {
 function listDeclarations({ clusters }) {
     return new Set(clusters.flatMap(({ name, isEnabled, hosts }) => [
         ...(isEnabled ? [`${variables/* ENABLED */.ez} ${name}`] : []),
-        ...hosts.map((host) => `${host.name} ${host.role} ${name}`),
+        ...hosts.map((host) => `${host.name} ${host.role} ${host.joinUrl} ${name}`),
     ]));
 }
 
@@ -14410,7 +14411,7 @@ class CommitReader {
         try {
             const bytes = this.#files.get(path);
             if (bytes === undefined)
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('unreadable-file', 'symbolic links are not followed. Replace the link with a regular file', null);
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('unreadable-file', 'symbolic links are not followed. Replace the link with a regular file or directory', null);
             this.#bytes += bytes.length;
             if (this.#bytes > MAX_TOTAL_BYTES) {
                 const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`the inventory and variables files exceed 4 MiB in total. Move what hosts share to group_vars, or select a smaller inventory with the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('inventory')}`);
@@ -14834,6 +14835,8 @@ function addInventoryFile(file) {
     if ((0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .isDynamic */ .Q)(text))
         throw notExported(file);
     const extension = extensionOf(path);
+    if (extension === '.toml')
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('not-read', 'fleet-role does not read TOML. Write the file in YAML or INI', null);
     const isYaml = isYamlInventory(path, text);
     if (isYaml && !YAML_EXTENSIONS.includes(extension) && extension !== '') {
         const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `Ansible does not read YAML from a file with the extension ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(extension)}. Rename it to end in .yml`;
@@ -15745,6 +15748,7 @@ function normalizePath(path) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   At: () => (/* binding */ describeSkipped),
+/* harmony export */   Cv: () => (/* binding */ listAbsentSources),
 /* harmony export */   DR: () => (/* binding */ mayBeInventory),
 /* harmony export */   hg: () => (/* binding */ configPaths),
 /* harmony export */   me: () => (/* binding */ searchRounds)
@@ -15801,6 +15805,11 @@ function readConfiguredSources(entries, configs) {
             byPath.set(path, { path, files: sources.flatMap(({ files }) => files), directories });
     }
     return { configured: [...byPath.values()], missing };
+}
+async function listAbsentSources(files) {
+    const { entries } = files;
+    const named = [...(await files.read(configPaths(entries)))].flatMap(([config, bytes]) => inventoriesIn(new TextDecoder().decode(bytes)).map((written) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .joinPath */ .uJ)((0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(config), written)));
+    return named.filter((path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .inventoryAt */ .oW)(entries, path) === null);
 }
 function listPossibleInventories(entries) {
     return [...entries.keys()]
@@ -26495,17 +26504,32 @@ function adviseNewestCommit(place) {
     return (0,operations_advice/* advise */.TH)('Apply its newest commit instead.');
 }
 
+// EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
+var deferred_work = __webpack_require__(32541);
 ;// CONCATENATED MODULE: ./lib/core/plan/rules/policy.js
+
+
 
 
 
 function checkPolicies(facts) {
     const { state, hosts, members } = facts;
-    if (state.intent.review === undefined)
-        return [];
     if (!state.observed.isLive || !members.isApiUp)
         return [];
-    return hosts.filter(changesRoleOrMembership).flatMap((host) => checkReviewed(facts, host) ?? []);
+    const changing = hosts.filter(changesRoleOrMembership);
+    return checkUnreadRoles(facts, changing) ?? changing.flatMap((host) => checkReviewed(facts, host) ?? []);
+}
+function checkUnreadRoles(facts, changing) {
+    const { file } = facts.state.desired.cluster.warnings.find(({ code }) => code === 'encrypted-file') ?? {};
+    const { commits, deferred } = (0,deferred_work/* storedWork */.RD)(facts);
+    const hosts = changing.filter(({ name, entry, desiredRole, runningRole, current }) => {
+        const hasOtherRole = runningRole !== null && runningRole !== desiredRole && current?.roleFile === runningRole;
+        return hasOtherRole && entry.before?.role === desiredRole && !deferred.includes(name);
+    });
+    if (!file || commits.length > 0 || hosts.length === 0)
+        return null;
+    const message = `No edit explains why ${(0,lists/* formatList */.ki)((0,lists/* namesOf */.eZ)(hosts))} would change role. The present roles may be in ${file}, which is encrypted. Set the ${(0,option_names/* option */.uK)('vault-password')}.`;
+    return [{ code: 'unknown-state', message, hosts: (0,lists/* namesOf */.eZ)(facts.hosts) }];
 }
 function checkReviewed(facts, host) {
     const { desired, intent } = facts.state;
@@ -47160,7 +47184,7 @@ async function withConfidentialOutput(context, command) {
 
 /***/ }),
 
-/***/ 17059:
+/***/ 96128:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -47894,20 +47918,114 @@ function sshAddresses({ after, kept, inventory }) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/diff/hidden-variables.js
 var hidden_variables = __webpack_require__(56100);
-// EXTERNAL MODULE: ./lib/core/inventory/commit-reader.js
-var commit_reader = __webpack_require__(61351);
-// EXTERNAL MODULE: ./lib/core/inventory/exports.js
-var inventory_exports = __webpack_require__(91283);
 // EXTERNAL MODULE: ./lib/core/inventory/paths.js
-var paths = __webpack_require__(99600);
+var inventory_paths = __webpack_require__(99600);
 // EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
 var variables_files = __webpack_require__(8763);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 2 modules
 var candidates = __webpack_require__(82028);
+// EXTERNAL MODULE: ./lib/core/inventory/commit-reader.js
+var commit_reader = __webpack_require__(61351);
+// EXTERNAL MODULE: ./lib/core/inventory/exports.js
+var inventory_exports = __webpack_require__(91283);
+// EXTERNAL MODULE: ./lib/core/inventory/search-rounds.js
+var search_rounds = __webpack_require__(57554);
 // EXTERNAL MODULE: ./lib/core/fleet/inventory-search/search.js
 var search = __webpack_require__(42820);
+;// CONCATENATED MODULE: ./lib/core/fleet/diff/suspects.js
+
+
+
+
+
+
+
+
+const MAY_BE_READ = /(?:^|\/)[^/.~]+$|\.(?:ya?ml|json|ini|toml|cfg|txt|vault|py|sh)$/i;
+const VARIABLES = /(?:^|\/)(?:group|host)_vars(?:\/|$)/;
+async function findSuspect(search) {
+    const { from, to, vanished } = search;
+    for (const item of vanished.filter(({ kind }) => kind === 'variable')) {
+        const unchanged = from.inventory.lockedFilesOf(item.host).map(({ text }) => text);
+        const locked = to.inventory.lockedFilesOf(item.host).find(({ names, text }) => !names && !unchanged.includes(text));
+        if (locked !== undefined)
+            return { file: locked.file, item, kind: 'locked' };
+    }
+    const wasAbsent = await (0,search_rounds/* listAbsentSources */.Cv)(from.files);
+    const absent = (await (0,search_rounds/* listAbsentSources */.Cv)(to.files)).find((path) => !wasAbsent.includes(path));
+    if (absent !== undefined && vanished[0] !== undefined)
+        return { file: absent, item: vanished[0], kind: 'absent' };
+    const isSample = (path) => (0,inventory_paths/* isExample */.tG)((0,inventory_paths/* folderOf */.yS)(path)) && !to.inventory.paths.some(inventory_paths/* isExample */.tG);
+    const unread = [...to.files.entries.keys()].filter((path) => !isPartOf(to.inventory, path) && !isSample(path));
+    const files = await withoutOtherClusters(await searchFiles(unread, search), search);
+    return findLink(unread, files.length > 0, search) ?? files[0];
+}
+function findLink(unread, hasTarget, { from, to, vanished, isEdited }) {
+    for (const file of unread.filter((path) => to.files.entries.get(path)?.type !== 'file' && isOwnFile(path))) {
+        const isInPlace = VARIABLES.test(file) || (0,inventory_paths/* hasInventoryName */.EY)(file) || ((0,inventory_paths/* folderOf */.yS)(file) !== '' && isBesideInventory(file, to));
+        const isNew = isEdited(file) && !from.files.entries.has(file) && MAY_BE_READ.test(file);
+        const item = vanished.find(({ kind }) => kind === 'variable' || !VARIABLES.test(file));
+        if (item !== undefined && (isNew || (isInPlace && (hasTarget || isEdited(file)))))
+            return { file, item, kind: 'link' };
+    }
+    return undefined;
+}
+async function searchFiles(unread, search) {
+    const { from, to, inputs, isEdited } = search;
+    const isBrought = (path) => isEdited(path) || (VARIABLES.test(path) && isPartOf(from.inventory, path));
+    const mayBeCopy = (path) => VARIABLES.test(path)
+        ? inputs.playbookDir == null && isOwnFile(path)
+        : ((0,inventory_paths/* hasInventoryName */.EY)(path) || isBesideInventory(path, to)) && !(0,inventory_paths/* isExample */.tG)(path);
+    const paths = unread.filter((path) => (isBrought(path) || mayBeCopy(path)) && MAY_BE_READ.test(path) && (0,inventory_paths/* isSmallFile */.II)(to.files.entries, path));
+    const contents = await to.files.read([...to.inventory.paths, ...paths]);
+    return paths.flatMap((file) => {
+        const text = new TextDecoder().decode(contents.get(file));
+        const possible = search.vanished.filter(({ kind, host }) => kind === 'group' ? !VARIABLES.test(file) : (0,variables_files/* appliesTo */.Gl)(file, host, to.inventory.groups) !== false);
+        const assigned = new Set(text
+            .replace(/^\s*#.*/gm, '')
+            .matchAll(/\b(\w+)["']?\s*[:=]/g)
+            .map(([, name]) => name));
+        const mayList = possible.some(({ kind }) => kind === 'group') && /^\[|hosts|children|^\$ANSIBLE/m.test(text);
+        const merged = mayList
+            ? new inventory_inventory/* Inventory */.r([...to.inventory.paths, file], new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword), [])
+            : null;
+        const isListed = ({ host, name }) => file.endsWith('.toml') ? text.includes(host) : merged?.groups.hostsOf(name).has(host) === true;
+        const held = possible.find((item) => (item.kind === 'group' ? isListed(item) : assigned.has(item.name)));
+        if (held !== undefined)
+            return { file, item: held, kind: 'text' };
+        const isOpaque = (0,commit_reader/* isEncrypted */.p)(text) || ((0,inventory_exports/* isDynamic */.Q)(text) && (0,inventory_paths/* hasInventoryName */.EY)(file));
+        const holdsOnlySecrets = /vault|secret/.test(file) && !(0,inventory_paths/* hasInventoryName */.EY)(file);
+        const item = possible.find(({ kind }) => kind === 'variable' || !holdsOnlySecrets);
+        return isOpaque && isBrought(file) && item !== undefined ? { file, item, kind: 'opaque' } : [];
+    });
+}
+async function withoutOtherClusters(suspects, { from, inputs }) {
+    if (suspects.length === 0)
+        return [];
+    const anyCluster = { ...inputs, clusterGroups: [] };
+    const existing = suspects
+        .map(({ file }) => file)
+        .filter((path) => from.files.entries.has(path) && !VARIABLES.test(path));
+    const { found } = await (0,candidates/* scanSources */.sQ)(from.files, anyCluster, existing.map((path) => ({ path, files: [path] })));
+    const others = [...(await (0,search/* listInventories */.hd)(from.files, anyCluster)), ...found].filter(({ clusters, inventory }) => {
+        const hasOwnServer = clusters.some(({ servers }) => servers.some((name) => !from.inventory.groups.hosts.has(name)));
+        return hasOwnServer && !inventory.paths.some((path) => isPartOf(from.inventory, path));
+    });
+    return suspects.filter(({ file }) => isPartOf(from.inventory, file) || !others.some(({ inventory }) => isPartOf(inventory, file)));
+}
+function isPartOf({ paths, folders }, path) {
+    const folder = (0,variables_files/* variablesFolderOf */.Tg)(path);
+    return folder === null ? paths.includes(path) : folders.includes(folder);
+}
+function isBesideInventory(path, { inventory }) {
+    return inventory.paths.some((each) => (0,inventory_paths/* folderOf */.yS)(each) === (0,inventory_paths/* folderOf */.yS)(path));
+}
+function isOwnFile(path) {
+    return !inventory_paths/* NOT_SEARCHED */.iZ.test(`${(0,variables_files/* variablesFolderOf */.Tg)(path) ?? (0,inventory_paths/* folderOf */.yS)(path)}/`);
+}
+
 // EXTERNAL MODULE: ./lib/core/inventory/templates.js + 1 modules
 var templates = __webpack_require__(90105);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/compare-clusters.js + 1 modules
@@ -47920,11 +48038,18 @@ var compare_clusters = __webpack_require__(82479);
 
 function listVanished(before, base, head) {
     const { servers = [], agents = [], hosts = [] } = before.groups ?? {};
+    const own = [...servers, ...agents, ...hosts];
     return before.hosts.flatMap(({ name: host }) => {
-        const onlyIn = (one, other) => [...servers, ...agents, ...hosts].filter((group) => one.groups.hostsOf(group).has(host) && !other.groups.hostsOf(group).has(host));
-        const groups = onlyIn(head, base).length === 0 ? onlyIn(base, head) : [];
-        const variables = head.groups.hosts.has(host) ? listLostVariables(host, base, head) : [];
-        return [...groups.map((name) => ({ kind: 'group', host, name })), ...variables];
+        const isIn = ({ groups }, group) => groups.hostsOf(group).has(host);
+        const lost = head.groups.hosts.has(host) ? listLostVariables(host, base, head) : [];
+        const hasNewGroup = own.some((group) => isIn(head, group) && !isIn(base, group));
+        const needed = hasNewGroup ? [] : new Set([...own, ...lost.flatMap(({ group }) => group ?? [])]);
+        const left = [...needed].filter((group) => isIn(base, group) && !isIn(head, group));
+        const variables = lost.filter(({ group }) => group === null || !head.groups.get(group) || isIn(head, group));
+        return [
+            ...left.map((name) => ({ kind: 'group', host, name })),
+            ...variables.map(({ name, file }) => ({ kind: 'variable', host, name, file })),
+        ];
     });
 }
 function listLostVariables(host, base, head) {
@@ -47942,10 +48067,9 @@ function listLostVariables(host, base, head) {
         const written = now[0]?.written;
         if ((0,external_node_util_.isDeepStrictEqual)(written, was.written))
             continue;
-        const hasLeftGroup = was.group !== null && head.groups.get(was.group) && !head.groups.hostsOf(was.group).has(host);
         const isEditedInPlace = now.some(({ source }) => source === was.source) && !(0,inventory_value/* textsIn */.Ej)(written ?? null).some(templates/* isTemplate */.Fl);
-        if (!hasLeftGroup && !isEditedInPlace)
-            lost.push({ kind: 'variable', host, name, file: was.file });
+        if (!isEditedInPlace)
+            lost.push(was);
     }
     return lost;
 }
@@ -47970,135 +48094,75 @@ function changesHosts(before, after) {
 
 
 
-
-
-
-const MAY_BE_READ = /(?:^|\/)[^/.~]+$|\.(?:ya?ml|json|ini|toml|cfg|txt|vault|py|sh)$/i;
-async function withUnreadFileProblems(fleet, commits) {
-    const { base, head, inputs } = commits;
+async function withUnreadFileProblems(fleet, { base, head, inputs, isEdited }) {
     const path = head.fleet.inventory ?? base.fleet.inventory;
-    const source = head.inventory === null && path !== null ? (0,paths/* inventoryAt */.oW)(head.files.entries, path) : null;
+    const source = head.inventory === null && path !== null ? (0,inventory_paths/* inventoryAt */.oW)(head.files.entries, path) : null;
     const inventory = source === null ? head.inventory : await (0,candidates/* readInventory */.zw)(head.files, inputs, source);
-    const { inventory: baseInventory } = base;
-    if (baseInventory === null || inventory === null)
+    if (base.inventory === null || inventory === null)
         return fleet;
-    const isBrought = (path) => commits.isEdited(path) || ((0,variables_files/* variablesFolderOf */.Tg)(path) !== null && isPartOf(baseInventory, path));
+    const sides = { from: { ...base, inventory: base.inventory }, to: { ...head, inventory }, inputs, isEdited };
     const check = async (after) => {
         const before = (0,continuity/* findBaseCluster */.J7)(after, fleet, base.fleet) ?? (after.readable ? undefined : base.fleet.clusters[0]);
         const hasBrokenFile = after.problems.some(({ namesFile, code }) => namesFile && code !== 'no-cluster');
         if (before === undefined || hasBrokenFile)
             return after;
-        const vanished = listVanished(before, baseInventory, inventory);
-        if (vanished.length === 0 || !changesHosts(before, after))
-            return after;
-        const search = { ...commits, baseInventory, inventory, vanished, isBrought };
-        const suspect = findLockedFile(search) ?? (await findUnreadFile(search));
+        const suspect = await examineEdit(before, after, sides);
         if (suspect === undefined)
             return after;
         const isEnabled = before.isEnabled && !after.isEnabled ? null : after.isEnabled;
         const warnings = after.warnings.filter(({ code, file }) => code === 'unread-variables' && file === suspect.item.file && file !== suspect.file);
-        return { ...after, isEnabled, valid: false, problems: [describeSuspect(suspect, inputs)], warnings };
+        return { ...after, isEnabled, valid: false, problems: [describeSuspect(suspect, sides.to, inputs)], warnings };
     };
     return { ...fleet, clusters: await Promise.all(fleet.clusters.map(check)) };
 }
-function findLockedFile({ vanished, baseInventory, inventory }) {
-    for (const item of vanished.filter(({ kind }) => kind === 'variable')) {
-        const unchanged = baseInventory.lockedFilesOf(item.host).map(({ text }) => text);
-        const locked = inventory.lockedFilesOf(item.host).find(({ names, text }) => !names && !unchanged.includes(text));
-        if (locked !== undefined)
-            return { file: locked.file, item, kind: 'locked' };
-    }
-    return undefined;
-}
-async function findUnreadFile(search) {
-    const { head, inputs, inventory, vanished, isBrought } = search;
-    const { entries } = head.files;
-    const isSample = (path) => (0,paths/* isExample */.tG)((0,paths/* folderOf */.yS)(path)) && !inventory.paths.some(paths/* isExample */.tG);
-    const unread = [...entries.keys()].filter((path) => !isPartOf(inventory, path) && !isSample(path));
-    const mayBeCopy = (path) => (0,variables_files/* variablesFolderOf */.Tg)(path) === null
-        ? (0,paths/* hasInventoryName */.EY)(path) && !(0,paths/* isExample */.tG)(path)
-        : inputs.playbookDir == null && isOwnFile(path);
-    const texts = unread.filter((path) => (isBrought(path) || mayBeCopy(path)) && MAY_BE_READ.test(path) && (0,paths/* isSmallFile */.II)(entries, path));
-    const contents = await head.files.read([...inventory.paths, ...texts]);
-    const links = unread.filter((path) => entries.get(path)?.type !== 'file' && isBrought(path) && isOwnFile(path));
-    const suspects = [
-        ...links.flatMap((file) => {
-            const item = vanished.find(({ kind }) => kind === 'variable' || !/(?:group|host)_vars/.test(file));
-            return item === undefined ? [] : { file, item, kind: 'link' };
-        }),
-        ...texts.flatMap((file) => examine(file, contents, search) ?? []),
-    ];
-    if (suspects.length === 0)
+async function findUnreadFileOfBase(after, { base, head, inputs, isEdited }) {
+    const before = (0,continuity/* findBaseCluster */.J7)(after, head.fleet, base.fleet);
+    if (before === null || !after.valid || base.inventory === null || head.inventory === null)
         return undefined;
-    const others = await listOtherInventories(search);
-    const isOfOtherCluster = (file) => !isPartOf(search.baseInventory, file) && others.some((other) => isPartOf(other, file));
-    return suspects.find(({ file }) => !isOfOtherCluster(file));
-}
-async function listOtherInventories({ base, baseInventory, inputs }) {
-    const all = await (0,search/* listInventories */.hd)(base.files, { ...inputs, clusterGroups: [] });
-    return all
-        .map(({ inventory }) => inventory)
-        .filter(({ paths }) => !paths.some((path) => isPartOf(baseInventory, path)));
-}
-function isPartOf({ paths, folders }, path) {
-    const folder = (0,variables_files/* variablesFolderOf */.Tg)(path);
-    return folder === null ? paths.includes(path) : folders.includes(folder);
-}
-function isOwnFile(path) {
-    return !paths/* NOT_SEARCHED */.iZ.test(`${(0,variables_files/* variablesFolderOf */.Tg)(path) ?? path.replace(/[^/]*$/, '')}/`);
-}
-function examine(file, contents, search) {
-    const { inventory, inputs, vanished, isBrought } = search;
-    const text = new TextDecoder().decode(contents.get(file));
-    const isOpaque = isBrought(file) && ((0,commit_reader/* isEncrypted */.p)(text) || ((0,inventory_exports/* isDynamic */.Q)(text) && (0,paths/* hasInventoryName */.EY)(file)));
-    const assigned = new Set(text
-        .replace(/^\s*#.*/gm, '')
-        .matchAll(/\b(\w+)["']?\s*[:=]/g)
-        .map(([, name]) => name));
-    const mayList = (0,variables_files/* variablesFolderOf */.Tg)(file) === null && vanished.some(({ kind }) => kind === 'group');
-    const reader = new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword);
-    const merged = mayList && /^\[|hosts|children|^\$ANSIBLE/m.test(text)
-        ? new inventory_inventory/* Inventory */.r([...inventory.paths, file], reader, [])
-        : null;
-    const holds = ({ kind, host, name }) => {
-        if (kind === 'group')
-            return merged?.groups.hostsOf(name).has(host) === true;
-        return assigned.has(name) && (0,variables_files/* appliesTo */.Gl)(file, host, inventory.groups) !== false;
+    const sides = {
+        from: { ...head, inventory: head.inventory },
+        to: { ...base, inventory: base.inventory },
+        inputs,
+        isEdited,
     };
-    const mayHold = ({ kind, host }) => kind === 'group' ? (0,paths/* hasInventoryName */.EY)(file) : (0,variables_files/* appliesTo */.Gl)(file, host, inventory.groups) !== false;
-    const held = vanished.find(holds);
-    const item = held ?? (isOpaque ? vanished.find(mayHold) : undefined);
-    return item && { file, item, kind: held ? 'text' : 'opaque' };
+    const { file, kind } = (await examineEdit(after, before, sides)) ?? {};
+    const staysEncrypted = kind === 'locked' ? head.inventory.locked.has(file ?? '') : kind === 'opaque' && head.files.entries.has(file ?? '');
+    return file !== undefined && isEdited(file) && !staysEncrypted ? file : undefined;
 }
-function describeSuspect(suspect, inputs) {
+async function examineEdit(from, to, sides) {
+    const vanished = listVanished(from, sides.from.inventory, sides.to.inventory);
+    return vanished.length > 0 && changesHosts(from, to) ? findSuspect({ ...sides, vanished }) : undefined;
+}
+function describeSuspect(suspect, head, inputs) {
     const { file, item, kind } = suspect;
-    const gone = item.kind === 'group' ? `${item.host} is gone from the group ${item.name}` : `${item.name} of ${item.host} is gone`;
-    const wayOut = kind === 'text' ? 'delete it there too' : 'make it in a later commit, once the rest is applied';
-    const message = `${gone}, but may only have moved to ${file}, ${explain(suspect, inputs)} If you mean that change, ${wayOut}.`;
-    const code = item.kind === 'group' ? 'unread-inventory' : 'unread-variables';
-    return {
-        code: kind === 'locked' ? 'vault-locked' : code,
-        message,
-        namesFile: true,
-        file,
-        line: null,
-        hosts: [item.host],
-    };
+    const isHost = item.kind === 'group';
+    const gone = isHost
+        ? `${item.host} is gone from the group ${item.name}`
+        : `${item.name} is no longer set for ${item.host}`;
+    const wayOut = kind === 'text' ? 'delete it there too' : 'do that in a later commit, once the rest is applied';
+    const message = `${gone}, but may just have moved to ${file}, ${explain(suspect, head, inputs)} If you mean to delete it, ${wayOut}.`;
+    const unread = isHost ? 'unread-inventory' : 'unread-variables';
+    const place = { file: kind === 'absent' ? null : file, line: null };
+    return { code: kind === 'locked' ? 'vault-locked' : unread, message, namesFile: true, ...place, hosts: [item.host] };
 }
-function explain({ file, item, kind }, inputs) {
+function explain({ file, item, kind }, { inventory }, inputs) {
     if (kind === 'locked')
         return `which is encrypted. Set the ${(0,option_names/* option */.uK)('vault-password')}, or keep the variable unencrypted.`;
     if (kind === 'link')
         return 'which is a symbolic link or a submodule. Replace it with a regular file or directory.';
+    if (kind === 'absent')
+        return 'which ansible.cfg names and this commit lacks. Commit that file in this repository.';
+    const unread = 'which fleet-role does not read.';
     const folder = (0,variables_files/* variablesFolderOf */.Tg)(file);
-    let fix = 'Move the variable into the inventory, or into its group_vars or host_vars.';
     if (folder !== null)
-        fix = `If your playbook uses that file, set the ${(0,option_names/* optionNoun */.Ev)()} "${(0,option_names/* bareOptionValue */.NK)('playbook-dir', folder || '.')}".`;
-    else if (item.kind === 'group' && inputs.inventory === null)
-        fix = "List all of the inventory's files, or their directory, under inventory in ansible.cfg.";
-    else if (item.kind === 'group')
-        fix = `Set the ${(0,option_names/* option */.uK)('inventory')} to a directory that has all of the inventory's files.`;
-    return `which fleet-role does not read. ${fix}`;
+        return `${unread} If your playbook uses that file, set the ${(0,option_names/* optionNoun */.Ev)()} "${(0,option_names/* bareOptionValue */.NK)('playbook-dir', folder || '.')}".`;
+    if (item.kind === 'variable')
+        return `${unread} Move the variable into the inventory, or into its group_vars or host_vars.`;
+    if (/\.(?:toml|cfg|txt)$/.test(file))
+        return `${unread} Move the host into ${inventory.paths[0]}.`;
+    if (inputs.inventory === null)
+        return `${unread} List all of the inventory's files under inventory in ansible.cfg.`;
+    return `${unread} Set the ${(0,option_names/* option */.uK)('inventory')} to a directory that has all of the inventory's files.`;
 }
 
 // EXTERNAL MODULE: ./lib/core/fleet/topology/removed-variables.js
@@ -48168,17 +48232,17 @@ function matchLines(inMerge, inHead) {
 
 async function readWorkTree(repository, { inventory, playbookDir }) {
     const visible = { files: await repository.workTree(), ignoredInventory: null };
-    const path = (0,paths/* normalizePath */.Fd)(inventory ?? '');
-    if (!path || (0,paths/* inventoryAt */.oW)(visible.files.entries, path) !== null)
+    const path = (0,inventory_paths/* normalizePath */.Fd)(inventory ?? '');
+    if (!path || (0,inventory_paths/* inventoryAt */.oW)(visible.files.entries, path) !== null)
         return visible;
     const parents = path.split('/').map((_, depth, names) => names.slice(0, depth).join('/'));
     const directories = [
-        ...parents.flatMap((parent) => [parent, (0,paths/* joinPath */.uJ)(parent, 'playbooks')]),
-        (0,paths/* normalizePath */.Fd)(playbookDir ?? '') ?? '',
+        ...parents.flatMap((parent) => [parent, (0,inventory_paths/* joinPath */.uJ)(parent, 'playbooks')]),
+        (0,inventory_paths/* normalizePath */.Fd)(playbookDir ?? '') ?? '',
     ];
-    const variables = directories.flatMap((each) => [(0,paths/* joinPath */.uJ)(each, 'group_vars'), (0,paths/* joinPath */.uJ)(each, 'host_vars')]);
+    const variables = directories.flatMap((each) => [(0,inventory_paths/* joinPath */.uJ)(each, 'group_vars'), (0,inventory_paths/* joinPath */.uJ)(each, 'host_vars')]);
     const files = await repository.workTree([path, ...variables]);
-    return (0,paths/* inventoryAt */.oW)(files.entries, path) === null ? visible : { files, ignoredInventory: path };
+    return (0,inventory_paths/* inventoryAt */.oW)(files.entries, path) === null ? visible : { files, ignoredInventory: path };
 }
 async function withoutLineEndingChanges(changed, commit, workTree) {
     const [before, after] = [await commit.read(changed), await workTree.read(changed)];
@@ -48224,6 +48288,7 @@ async function readFleets(repository, { requested, files, ignoredInventory, base
     return {
         head: await checkAgainstBase(atBase, atHead, settings),
         headSince: async (earlier) => checkAgainstBase(await reader.readEarlierCommit(earlier), atHead, settings),
+        findUnreadFileAt: async (earlier, cluster) => findUnreadFileOfBase(cluster, pair(await reader.readEarlierCommit(earlier), atHead, settings)),
         inventory: atHead.inventory,
         confidential: reader.confidential,
         base: before,
@@ -48288,8 +48353,10 @@ async function checkAgainstBase(base, head, settings) {
     fleet = checkEdit({ ...head, fleet }, base, listEditedFiles(base, head));
     if (base === null)
         return fleet;
-    const isEdited = (path) => (0,fleet_reader/* isChanged */.Hq)(path, base.files, head.files);
-    return withUnreadFileProblems(fleet, { base, head, inputs: settings, isEdited });
+    return withUnreadFileProblems(fleet, pair(base, head, settings));
+}
+function pair(base, head, inputs) {
+    return { base, head, inputs, isEdited: (path) => (0,fleet_reader/* isChanged */.Hq)(path, base.files, head.files) };
 }
 function listEditedFiles(base, head) {
     if (base === null)
@@ -51161,8 +51228,8 @@ async function finish(run, formerAgents) {
 
 // EXTERNAL MODULE: ./lib/core/report/step-descriptions.js
 var step_descriptions = __webpack_require__(21688);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 18 modules
-var invocation_context = __webpack_require__(17059);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 19 modules
+var invocation_context = __webpack_require__(96128);
 ;// CONCATENATED MODULE: ./lib/engine/commands/confirmation/confirm-plans.js
 
 
@@ -53104,6 +53171,8 @@ var reviewed_plan = __webpack_require__(67874);
 var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(90727);
+// EXTERNAL MODULE: ./lib/core/plan/inputs/plan-inputs.js + 2 modules
+var plan_inputs = __webpack_require__(52394);
 // EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
 var k3s_version = __webpack_require__(3126);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
@@ -53191,16 +53260,14 @@ var base_commit = __webpack_require__(51549);
 var origin = __webpack_require__(2328);
 // EXTERNAL MODULE: ./lib/engine/revisions/fleet-reader.js + 2 modules
 var fleet_reader = __webpack_require__(12410);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 18 modules
-var invocation_context = __webpack_require__(17059);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 19 modules
+var invocation_context = __webpack_require__(96128);
 // EXTERNAL MODULE: ./lib/adapters/github/earlier-runs.js
 var earlier_runs = __webpack_require__(86317);
 // EXTERNAL MODULE: ./lib/adapters/github/state-record.js
 var github_state_record = __webpack_require__(43917);
 // EXTERNAL MODULE: ./lib/core/operations/command-properties.js
 var command_properties = __webpack_require__(79785);
-// EXTERNAL MODULE: ./lib/core/plan/inputs/plan-inputs.js + 2 modules
-var plan_inputs = __webpack_require__(52394);
 ;// CONCATENATED MODULE: ./lib/engine/commands/merge-prediction/applied-commit.js
 
 
@@ -53322,6 +53389,7 @@ async function findLastValid({ repository, fleets }, cluster, tip) {
 
 
 
+
 async function planMerge(context) {
     const { fleets, settings, event } = context;
     const merge = await readMerge(context);
@@ -53351,7 +53419,7 @@ async function planFrom(context, commitOf, history = []) {
     for (const [index, declared] of context.inputs.entries()) {
         const commit = commitOf(history[index]);
         const rebased = commit === null ? declared : await withValidBase(context, declared, commit);
-        const input = { ...rebased, recorded: history[index]?.recorded };
+        const input = { ...(await withKnownBase(context, rebased)), recorded: history[index]?.recorded };
         planned.push({ input, plan: (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(input, context.intent) });
     }
     return planned;
@@ -53366,6 +53434,14 @@ async function withValidBase(context, input, commit) {
         return input;
     const start = await findLastValid(context, cluster, commit);
     return start === fleets.base.commit ? input : (0,base_commit/* readEditSince */.Fg)(start, input, fleets, { preview: true });
+}
+async function withKnownBase({ fleets }, input) {
+    const { baseCommit: commit, desired, changes } = input;
+    const file = commit === null || changes.length === 0 ? undefined : await fleets.findUnreadFileAt(commit, desired.cluster);
+    if (commit === null || file === undefined)
+        return input;
+    const unreadable = `The roles in commit ${commit.slice(0, 12)} are unknown, because ${file} could not be read there.`;
+    return (0,base_commit/* readEditSince */.Fg)(commit, input, { ...fleets, at: async () => ({ ...plan_inputs/* NO_BASE */.GX, unreadable }) }, { preview: true });
 }
 async function planSinceApplied(context, base) {
     const history = [];
@@ -53696,7 +53772,7 @@ class Progress {
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
 /* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32388);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(17059);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96128);
 
 
 
@@ -54181,12 +54257,12 @@ async function inputForDrift(declared, commit, fleets) {
     return withUnreadableNote(declared, `${applied.unreadable ?? ''} The hosts are compared with this commit instead.`);
 }
 async function inputForStatus(declared, commit, fleets) {
-    if (declared.preview)
-        return declared;
     const edit = await readEditSince(commit, declared, fleets);
     const [editProblem] = edit.desired.cluster.problems;
     if (editProblem !== undefined)
         return { ...declared, editProblem };
+    if (declared.preview)
+        return declared;
     return { ...edit, isUncommitted: await hasUncommittedEdit(declared, fleets) };
 }
 async function readEditSince(commit, declared, fleets, options = {}) {
@@ -57819,6 +57895,8 @@ function withoutDoubtedHosts(base, { fleet, inventory }) {
 var pins = __webpack_require__(22577);
 // EXTERNAL MODULE: ./lib/core/fleet/read-fleet.js
 var read_fleet = __webpack_require__(77263);
+// EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
+var variables_files = __webpack_require__(8763);
 // EXTERNAL MODULE: ./lib/engine/revisions/secrets/confidential.js + 4 modules
 var confidential = __webpack_require__(83349);
 // EXTERNAL MODULE: ./lib/assets.js
@@ -57838,6 +57916,7 @@ function secretsToMask({ inventory, files }) {
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/revisions/fleet-reader.js
+
 
 
 
@@ -57908,6 +57987,13 @@ class FleetReader {
             const ofHeadInventory = await this.read(first.files, null, { ...this.#settings, inventory: this.#headInventory });
             if (ofHeadInventory.inventory !== null)
                 reading = ofHeadInventory;
+        }
+        const hasMoved = (path) => (0,variables_files/* variablesFolderOf */.Tg)(path) !== null && !first.paths.includes(path) && !head.files.entries.has(path);
+        if (this.#settings.playbookDir !== null &&
+            (first.inventory === null || first.files.entries.keys().some(hasMoved))) {
+            const detected = await this.read(first.files, head.fleet.inventory, { ...this.#settings, playbookDir: null });
+            if (first.inventory === null || detected.paths.some(hasMoved))
+                reading = detected;
         }
         const defaultPins = head.inventory && (0,pins/* readPins */.LF)(head.inventory);
         if (defaultPins !== null && !reading.fleet.clusters.some((each) => each.isEnabled || each.hasExplicitGroups)) {

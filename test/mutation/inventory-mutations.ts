@@ -1,15 +1,16 @@
 import type { Mutation } from './mutate.js';
 
 const UNREAD = 'src/core/fleet/diff/unread-edits.ts';
+const SUSPECTS = 'src/core/fleet/diff/suspects.ts';
 const VANISHED = 'src/core/fleet/diff/vanished.ts';
 const editTest = (name: string) => ({ file: 'test/core/fleet/diff/unread-edits.test.ts', name });
 
 export const INVENTORY_MUTATIONS: readonly Mutation[] = [
   {
     name: 'inventory: a variable in a Vault file counts as deleted',
-    file: UNREAD,
-    from: 'findLockedFile(search) ?? ',
-    to: '',
+    file: SUSPECTS,
+    from: 'locked !== undefined',
+    to: 'false',
     test: editTest('is refused, and is read after the advice'),
   },
   {
@@ -21,16 +22,16 @@ export const INVENTORY_MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'inventory: a host cannot move to another cluster',
-    file: UNREAD,
-    from: '!isOfOtherCluster(file)',
-    to: 'true',
+    file: SUSPECTS,
+    from: 'hasOwnServer && ',
+    to: 'false && ',
     test: editTest('moves a host to another cluster'),
   },
   {
     name: 'inventory: a server cannot leave the variables of its group',
     file: VANISHED,
-    from: '!hasLeftGroup && ',
-    to: '',
+    from: 'group === null || ',
+    to: 'true || ',
     test: editTest('away from the variables of its group'),
   },
   {

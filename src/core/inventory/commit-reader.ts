@@ -85,7 +85,7 @@ export class CommitReader {
       if (bytes === undefined)
         throw new InventoryParseError(
           'unreadable-file',
-          'symbolic links are not followed. Replace the link with a regular file',
+          'symbolic links are not followed. Replace the link with a regular file or directory',
           null,
         );
       this.#bytes += bytes.length;

@@ -38,6 +38,8 @@ export function addInventoryFile(file: InventoryFile): void {
   const { path, text } = file;
   if (isDynamic(text)) throw notExported(file);
   const extension = extensionOf(path);
+  if (extension === '.toml')
+    throw new InventoryParseError('not-read', 'fleet-role does not read TOML. Write the file in YAML or INI', null);
   const isYaml = isYamlInventory(path, text);
   if (isYaml && !YAML_EXTENSIONS.includes(extension) && extension !== '') {
     const message = quoting`Ansible does not read YAML from a file with the extension ${ownWords(extension)}. Rename it to end in .yml`;

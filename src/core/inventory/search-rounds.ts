@@ -6,6 +6,7 @@ import { listNames } from '#core/text/lists.js';
 import { parseAnsibleCfg } from './ansible-cfg.js';
 import { exportedSource } from './exports.js';
 import {
+  type CommitFiles,
   type Entries,
   folderOf,
   HAS_INVENTORY_NAME,
@@ -90,6 +91,15 @@ function readConfiguredSources(
     if (path !== undefined) byPath.set(path, { path, files: sources.flatMap(({ files }) => files), directories });
   }
   return { configured: [...byPath.values()], missing };
+}
+
+/** The sources that an `ansible.cfg` names and the commit lacks, because git ignores them or they are outside it. */
+export async function listAbsentSources(files: CommitFiles): Promise<readonly string[]> {
+  const { entries } = files;
+  const named = [...(await files.read(configPaths(entries)))].flatMap(([config, bytes]) =>
+    inventoriesIn(new TextDecoder().decode(bytes)).map((written) => joinPath(folderOf(config), written)),
+  );
+  return named.filter((path) => inventoryAt(entries, path) === null);
 }
 
 /** The regular files with an inventory's extension, with none, or with an export. The shallowest come first. */

@@ -11,6 +11,7 @@ import { readPins } from '#core/fleet/discovery/pins.js';
 import { type Fleet, hasEnabledCluster } from '#core/fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '#core/fleet/read-fleet.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
+import { variablesFolderOf } from '#core/inventory/variables-files.js';
 import type { ProblemCode } from '#core/messages/problem.js';
 import type { Settings } from '#core/settings/settings.js';
 import { type Audience, Confidential } from './secrets/confidential.js';
@@ -102,6 +103,17 @@ export class FleetReader {
     if (this.#isAboutOtherInventory(first)) {
       const ofHeadInventory = await this.read(first.files, null, { ...this.#settings, inventory: this.#headInventory });
       if (ofHeadInventory.inventory !== null) reading = ofHeadInventory;
+    }
+
+    // The edit may have moved the playbook and its variables to the directory that the settings name.
+    const hasMoved = (path: string): boolean =>
+      variablesFolderOf(path) !== null && !first.paths.includes(path) && !head.files.entries.has(path);
+    if (
+      this.#settings.playbookDir !== null &&
+      (first.inventory === null || first.files.entries.keys().some(hasMoved))
+    ) {
+      const detected = await this.read(first.files, head.fleet.inventory, { ...this.#settings, playbookDir: null });
+      if (first.inventory === null || detected.paths.some(hasMoved)) reading = detected;
     }
 
     // The head may be the first commit to pin groups that discovery does not find. Their hosts were in the cluster

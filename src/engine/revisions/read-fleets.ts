@@ -7,8 +7,8 @@ import { withContinuityProblems, withOrphanedVarsWarnings } from '#core/fleet/di
 import { withHiddenFileWarnings } from '#core/fleet/diff/hidden-variables.js';
 import type { MovedBase, TestMerge } from '#core/fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '#core/fleet/diff/removals.js';
-import { withUnreadFileProblems } from '#core/fleet/diff/unread-edits.js';
-import type { Fleet, Host } from '#core/fleet/fleet.js';
+import { type EditedCommits, findUnreadFileOfBase, withUnreadFileProblems } from '#core/fleet/diff/unread-edits.js';
+import type { Cluster, Fleet, Host } from '#core/fleet/fleet.js';
 import { findRemovedName } from '#core/fleet/topology/removed-variables.js';
 import type { Inventory } from '#core/inventory/inventory.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
@@ -27,6 +27,8 @@ export interface Fleets extends Pick<Commits, 'newerCommits'> {
   /** The head with the findings of the edit since a commit that `at` can read, instead of since the base. */
   readonly headSince: (commit: string) => Promise<Fleet>;
   readonly base: Base;
+  /** A file that could not be read in that commit, and from which the head may have a variable or a host of the cluster. */
+  readonly findUnreadFileAt: (commit: string, cluster: Cluster) => Promise<string | undefined>;
   /** Set if the head is the test merge of a pull request. */
   readonly testMerge: TestMerge | null;
   /** For a pull request, the inventory changes on its base branch since the base. Null if there are none. */
@@ -85,6 +87,8 @@ export async function readFleets(
   return {
     head: await checkAgainstBase(atBase, atHead, settings),
     headSince: async (earlier) => checkAgainstBase(await reader.readEarlierCommit(earlier), atHead, settings),
+    findUnreadFileAt: async (earlier, cluster) =>
+      findUnreadFileOfBase(cluster, pair(await reader.readEarlierCommit(earlier), atHead, settings)),
     inventory: atHead.inventory,
     confidential: reader.confidential,
     base: before,
@@ -159,8 +163,11 @@ async function checkAgainstBase(base: FleetAtCommit | null, head: FleetAtCommit,
   fleet = checkEdit({ ...head, fleet }, base, listEditedFiles(base, head));
   if (base === null) return fleet;
   // This comes last, because a file that was not read would also be the cause of the other problems.
-  const isEdited = (path: string): boolean => isChanged(path, base.files, head.files);
-  return withUnreadFileProblems(fleet, { base, head, inputs: settings, isEdited });
+  return withUnreadFileProblems(fleet, pair(base, head, settings));
+}
+
+function pair(base: FleetAtCommit, head: FleetAtCommit, inputs: Settings): EditedCommits {
+  return { base, head, inputs, isEdited: (path) => isChanged(path, base.files, head.files) };
 }
 
 function listEditedFiles(base: FleetAtCommit | null, head: FleetAtCommit): readonly string[] {

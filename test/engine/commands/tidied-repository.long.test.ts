@@ -24,7 +24,7 @@ async function ownerWithHostVars() {
 /** Neither the edit's merge nor the next one may change a host. */
 async function expectRefused(owner, edit: () => unknown, file: string): Promise<void> {
   const before = owner.session.state.machines;
-  for (const each of [edit, () => owner.session.shell('mkdir -p group_vars; echo "a: b" >group_vars/other.yml')]) {
+  for (const each of [edit, () => owner.session.shell('echo "# A note" >>"$(git ls-files \'*inventory.yml\')"')]) {
     const { plan, apply } = await owner.merge(each);
     for (const job of [plan, apply])
       expect([isGreen(job), textOf(job)]).toEqual([false, expect.stringContaining(file)]);
@@ -66,6 +66,18 @@ test('roles that an apply has read with the password are not repaired by one wit
   expect(flat(screen)).toMatch(/No edit explains .* mini3 and mini4 .* host_vars\/mini3.yml/);
   expect(isGreen(await owner.on.manual({ mode: 'apply' }, withPassword))).toBe(true);
   expect(owner.session.state.machines).toEqual(before);
+});
+
+test('a plan shows no step for roles that leave a Vault file', async () => {
+  const owner = await ownerWithHostVars();
+  const withPassword = { inputs: { 'vault-password': PASSWORD } };
+  await owner.merge(() => {
+    for (const host of ['mini3', 'mini4']) encrypt(owner, `host_vars/${host}.yml`);
+  }, withPassword);
+  const { plan, apply } = await owner.merge(() => owner.session.shell('git checkout -q HEAD~1 host_vars'));
+  expect(textOf(plan)).toMatch(/are unknown, because host_vars\/mini3.yml could not be read/);
+  expect(textOf(plan)).not.toMatch(/promote/i);
+  expect([isGreen(plan), isGreen(apply), apply.restarted]).toEqual([true, true, []]);
 });
 
 test('a host in an .ini file of the inventory directory stays, and the rename changes nothing', async () => {

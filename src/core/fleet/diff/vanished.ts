@@ -1,14 +1,14 @@
 // What an edit has taken out of the files that fleet-role reads. It may have been deleted, or only moved elsewhere.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Inventory } from '#core/inventory/inventory.js';
+import type { Inventory, Variable } from '#core/inventory/inventory.js';
 import { isTemplate } from '#core/inventory/templates.js';
 import { textsIn } from '#core/inventory/value.js';
 import type { Cluster, Host } from '../fleet.js';
 import { isKnownVariable, isLoginVariable, PREFIX, VERSION_VARIABLES } from '../variables.js';
 import { compareClusters } from './compare-clusters.js';
 
-/** A variable that a host has lost, or a group of the cluster that it has left without joining another. */
+/** A variable that a host has lost, or a group that it has left without joining another of the cluster's. */
 export interface Vanished {
   readonly kind: 'variable' | 'group';
   readonly host: string;
@@ -19,23 +19,28 @@ export interface Vanished {
 
 export function listVanished(before: Cluster, base: Inventory, head: Inventory): readonly Vanished[] {
   const { servers = [], agents = [], hosts = [] } = before.groups ?? {};
+  const own = [...servers, ...agents, ...hosts];
   return before.hosts.flatMap(({ name: host }): readonly Vanished[] => {
-    const onlyIn = (one: Inventory, other: Inventory): readonly string[] =>
-      [...servers, ...agents, ...hosts].filter(
-        (group) => one.groups.hostsOf(group).has(host) && !other.groups.hostsOf(group).has(host),
-      );
-    const groups = onlyIn(head, base).length === 0 ? onlyIn(base, head) : [];
-    const variables = head.groups.hosts.has(host) ? listLostVariables(host, base, head) : [];
-    return [...groups.map((name) => ({ kind: 'group' as const, host, name })), ...variables];
+    const isIn = ({ groups }: Inventory, group: string): boolean => groups.hostsOf(group).has(host);
+    const lost = head.groups.hosts.has(host) ? listLostVariables(host, base, head) : [];
+    const hasNewGroup = own.some((group) => isIn(head, group) && !isIn(base, group));
+    const needed = hasNewGroup ? [] : new Set([...own, ...lost.flatMap(({ group }) => group ?? [])]);
+    const left = [...needed].filter((group) => isIn(base, group) && !isIn(head, group));
+    // A host that leaves a group loses that group's variables, which are still there.
+    const variables = lost.filter(({ group }) => group === null || !head.groups.get(group) || isIn(head, group));
+    return [
+      ...left.map((name) => ({ kind: 'group' as const, host, name })),
+      ...variables.map(({ name, file }) => ({ kind: 'variable' as const, host, name, file })),
+    ];
   });
 }
 
 /** The variables on which a plan depends, also through templates, and whose deciding assignment is gone. */
-function listLostVariables(host: string, base: Inventory, head: Inventory): readonly Vanished[] {
+function listLostVariables(host: string, base: Inventory, head: Inventory): readonly Variable[] {
   const matters = (name: string): boolean =>
     (isKnownVariable(name) && !isLoginVariable(name)) || VERSION_VARIABLES.includes(name);
   const names = new Set(base.namesOf(host).filter(matters));
-  const lost: Vanished[] = [];
+  const lost: Variable[] = [];
   for (const name of names) {
     const [was] = base.valuesOf(host, name);
     if (was === undefined) continue;
@@ -44,12 +49,10 @@ function listLostVariables(host: string, base: Inventory, head: Inventory): read
     const now = head.valuesOf(host, name);
     const written = now[0]?.written;
     if (isDeepStrictEqual(written, was.written)) continue;
-    // A host that moves to another group loses the variables of its former one, which are still there.
-    const hasLeftGroup = was.group !== null && head.groups.get(was.group) && !head.groups.hostsOf(was.group).has(host);
     // A new template may fall back to its default, because the variable that it uses was not read.
     const isEditedInPlace =
       now.some(({ source }) => source === was.source) && !textsIn(written ?? null).some(isTemplate);
-    if (!hasLeftGroup && !isEditedInPlace) lost.push({ kind: 'variable', host, name, file: was.file });
+    if (!isEditedInPlace) lost.push(was);
   }
   return lost;
 }

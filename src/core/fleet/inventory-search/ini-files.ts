@@ -17,9 +17,11 @@ interface Reading {
   readonly isCertain: boolean;
 }
 
+const INI = /\.ini(?=\/|$)/;
+
 export function readAsAnyVersion(source: InventorySource, read: (files: readonly string[]) => Reading): Reading {
   const newer = read(source.files);
-  const iniFiles = source.files.filter((file) => file.endsWith('.ini') && directoryOf(source, file) !== undefined);
+  const iniFiles = source.files.filter((file) => INI.test(file.slice((directoryOf(source, file) ?? file).length)));
   if (iniFiles.length === 0) return newer;
   const older = read(source.files.filter((file) => !iniFiles.includes(file)));
   // An owner for whom the older versions find no cluster, or fail, must have a newer one.
@@ -44,7 +46,7 @@ export function readAsAnyVersion(source: InventorySource, read: (files: readonly
   if (differing.length === 0) return newer;
   const subjects = [...new Set(differing.map((each) => each.slice(0, each.indexOf(' '))))];
   const [is, it] = iniFiles.length === 1 ? ['is', 'it'] : ['are', 'them'];
-  const renamed = formatList(iniFiles.map((file) => file.slice(0, -'.ini'.length)));
+  const renamed = formatList(iniFiles.map((file) => file.replace(INI, '')));
   const message = `${formatList(iniFiles)} ${is} read only by ansible-core 2.19 or newer, so the version decides about ${listNames(subjects)}. Rename ${it} to ${renamed}, which every version reads, or move ${it} out of the directory.`;
   const problem: Problem = {
     code: 'unread-inventory',
@@ -68,7 +70,7 @@ function listDeclarations({ clusters }: Reading): ReadonlySet<string> {
   return new Set(
     clusters.flatMap(({ name, isEnabled, hosts }) => [
       ...(isEnabled ? [`${ENABLED} ${name}`] : []),
-      ...hosts.map((host) => `${host.name} ${host.role} ${name}`),
+      ...hosts.map((host) => `${host.name} ${host.role} ${host.joinUrl} ${name}`),
     ]),
   );
 }

@@ -9,7 +9,7 @@ import { findMergeEffect } from '#adapters/github/merge-effect.js';
 import { countsAsReview } from '#adapters/github/reviewed-plan.js';
 import { memoizeByValue } from '#core/cache/memoize.js';
 import { planApplyAndUpgrade } from '#core/plan/apply-and-upgrade.js';
-import type { PlanInput } from '#core/plan/inputs/plan-inputs.js';
+import { NO_BASE, type PlanInput } from '#core/plan/inputs/plan-inputs.js';
 import { findBasis, type Planned } from '#core/plan/merge-basis.js';
 import { changesRoles } from '#core/plan/outline/goals.js';
 import type { ClusterPlan } from '#core/plan/plan.js';
@@ -72,7 +72,7 @@ async function planFrom(
   for (const [index, declared] of context.inputs.entries()) {
     const commit = commitOf(history[index]);
     const rebased = commit === null ? declared : await withValidBase(context, declared, commit);
-    const input = { ...rebased, recorded: history[index]?.recorded };
+    const input = { ...(await withKnownBase(context, rebased)), recorded: history[index]?.recorded };
     planned.push({ input, plan: planApplyAndUpgrade(input, context.intent) });
   }
   return planned;
@@ -89,6 +89,16 @@ async function withValidBase(context: CommandContext, input: PlanInput, commit: 
   if (!cluster.readable || (!cluster.valid && fleets.sameInventory)) return input;
   const start = await findLastValid(context, cluster, commit);
   return start === fleets.base.commit ? input : readEditSince(start, input, fleets, { preview: true });
+}
+
+/** The hosts may have had the roles of a file all along, although no run could read it. */
+async function withKnownBase({ fleets }: CommandContext, input: PlanInput): Promise<PlanInput> {
+  const { baseCommit: commit, desired, changes } = input;
+  const file =
+    commit === null || changes.length === 0 ? undefined : await fleets.findUnreadFileAt(commit, desired.cluster);
+  if (commit === null || file === undefined) return input;
+  const unreadable = `The roles in commit ${commit.slice(0, 12)} are unknown, because ${file} could not be read there.`;
+  return readEditSince(commit, input, { ...fleets, at: async () => ({ ...NO_BASE, unreadable }) }, { preview: true });
 }
 
 async function planSinceApplied(context: CommandContext, base: string): Promise<MergePlan> {

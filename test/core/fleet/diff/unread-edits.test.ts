@@ -33,7 +33,7 @@ describe('a role that has moved', () => {
     const edit = { ...WITHOUT_ROLE, [file]: text };
     const { error, errorCodes } = await plan(edit, {}, standing);
     expect(errorCodes).toHaveLength(1);
-    for (const part of [`${ROLE} of m3 is gone`, file, advice]) expect(error.message).toContain(part);
+    for (const part of [`${ROLE} is no longer set for m3`, file, advice]) expect(error.message).toContain(part);
     expect(await plan(edit, inputs, standing)).toMatchObject({ result: KEPT, changes: [] });
   });
 
@@ -57,7 +57,7 @@ describe('a role that has moved', () => {
       { 'inventory/group_vars/all/vault.yml': encrypt(AGENT) },
     ],
   ])('to %s is refused', async (_, standing, edit) => {
-    expect((await plan({ ...WITHOUT_ROLE, ...edit }, {}, standing)).error.message).toContain('may only have moved');
+    expect((await plan({ ...WITHOUT_ROLE, ...edit }, {}, standing)).error.message).toContain('may just have moved');
   });
 
   test.each([
@@ -76,6 +76,16 @@ test('a directory of variables that discovery no longer chooses is not taken for
   const base = { ...MACS, ...WITHOUT_ROLE, 'site.yml': '', 'host_vars/m3.yml': encrypt(AGENT) };
   const head = { ...base, 'playbooks/site.yml': '', 'playbooks/group_vars/all.yml': ENABLED };
   expect((await planEdit(base, head, PASSWORD)).error).toMatchObject({ file: 'host_vars/m3.yml' });
+});
+
+test.each([
+  ['exists', { 'k3s/README.md': '' }],
+  ['is new', {}],
+])("the playbook's variables are followed to a playbook-dir that %s", async (_, standing) => {
+  const base = { ...MACS, ...WITHOUT_ROLE, ...standing, 'site.yml': '', 'host_vars/m3.yml': AGENT };
+  const moved = { 'group_vars/all/enabled.yml': null, 'k3s/group_vars/all.yml': ENABLED };
+  const head = { ...base, ...moved, 'host_vars/m3.yml': null, 'k3s/host_vars/m3.yml': AGENT };
+  expect(await planEdit(base, head, { 'playbook-dir': 'k3s' })).toMatchObject({ result: KEPT, changes: [] });
 });
 
 test('a new directory for a Vault file is named as what hides the role', async () => {
@@ -107,7 +117,31 @@ describe('a host that has moved', () => {
     expect(await plan(configured, { inventory: 'inventory' })).toMatchObject({ result: KEPT, changes: [] });
   });
 
+  test('out of the group that gives it its role is refused', async () => {
+    const standing = { ...WITHOUT_ROLE, 'inventory/weak': '[weak]\nm3\n', 'inventory/group_vars/weak.yml': AGENT };
+    const edit = { 'inventory/weak': { link: '../../weak' } };
+    const { error } = await plan(edit, { inventory: 'inventory' }, standing);
+    expect(error.message).toMatch(/^m3 is gone from the group weak/);
+  });
+
+  test('to a source that the commit lacks is refused', async () => {
+    const { error } = await plan({
+      ...WITHOUT_HOST,
+      'ansible.cfg': '[defaults]\ninventory = inventory/hosts,../more\n',
+    });
+    expect(error.message).toContain('../more, which ansible.cfg names');
+  });
+
   test.each([
+    ['a file that an earlier commit has copied it to', { 'inventory/more': hostsOf('m5') }, {}],
+    ['a link that was there before', { 'inventory/more': { link: '../x' } }, { 'x/a': encrypt(hostsOf('m5')) }],
+  ])('to %s is refused', async (_, standing, edit) => {
+    const { error } = await plan({ ...WITHOUT_HOST, ...edit }, { inventory: 'inventory/hosts' }, standing);
+    expect(error).toMatchObject({ file: 'inventory/more' });
+  });
+
+  test.each([
+    ['more.toml', '[github_runner_cluster.hosts.m5]\n', 'inventory'],
     ['inventory/more.ini', hostsOf('m5'), 'inventory'],
     ['inventory/more.txt', hostsOf('m5'), 'inventory'],
     ['inventory/more', { link: '../../more' }, 'inventory'],
@@ -152,6 +186,14 @@ describe('an edit passes', () => {
       { ...WITHOUT_HOST, 'inventory/hosts.orig': MACS['inventory/hosts'] },
       REMOVED,
     ],
+    ['removes a host and its password', {}, { ...WITHOUT_HOST, 'vault.yml': encrypt('a: b') }, REMOVED],
+    [
+      'removes a host and links a document',
+      {},
+      { ...WITHOUT_HOST, 'docs/README.md': { link: '../README.md' } },
+      REMOVED,
+    ],
+    ['removes a host and changes a link', { apps: { link: 'a' } }, { ...WITHOUT_HOST, apps: { link: 'b' } }, REMOVED],
     ['moves a host to a file of spare machines', {}, { ...WITHOUT_HOST, 'inventory/spare': '[spare]\nm5\n' }, REMOVED],
     ['moves a host to another cluster', STAGING, { ...WITHOUT_HOST, 'staging/hosts': hostsOf('s1', 'm5') }, REMOVED],
   ])('that %s', async (_, standing, edit, result) => {

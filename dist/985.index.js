@@ -47982,7 +47982,7 @@ async function searchFiles(unread, search) {
     const contents = await to.files.read([...to.inventory.paths, ...paths]);
     return paths.flatMap((file) => {
         const text = new TextDecoder().decode(contents.get(file));
-        const possible = search.vanished.filter(({ kind, host }) => kind === 'group' ? !VARIABLES.test(file) : (0,variables_files/* appliesTo */.Gl)(file, host, to.inventory.groups) !== false);
+        const possible = search.vanished.filter(({ kind, host }) => kind === 'group' ? !VARIABLES.test(file) : ((0,variables_files/* appliesTo */.Gl)(file, host, to.inventory.groups) ?? isEdited(file)));
         const assigned = new Set(text
             .replace(/^\s*#.*/gm, '')
             .matchAll(/\b(\w+)["']?\s*[:=]/g)
@@ -48001,7 +48001,7 @@ async function searchFiles(unread, search) {
         return isOpaque && isBrought(file) && item !== undefined ? { file, item, kind: 'opaque' } : [];
     });
 }
-async function withoutOtherClusters(suspects, { from, inputs }) {
+async function withoutOtherClusters(suspects, { from, inputs, vanished }) {
     if (suspects.length === 0)
         return [];
     const anyCluster = { ...inputs, clusterGroups: [] };
@@ -48009,8 +48009,9 @@ async function withoutOtherClusters(suspects, { from, inputs }) {
         .map(({ file }) => file)
         .filter((path) => from.files.entries.has(path) && !VARIABLES.test(path));
     const { found } = await (0,candidates/* scanSources */.sQ)(from.files, anyCluster, existing.map((path) => ({ path, files: [path] })));
+    const moved = vanished.flatMap(({ kind, host }) => (kind === 'group' ? host : []));
     const others = [...(await (0,search/* listInventories */.hd)(from.files, anyCluster)), ...found].filter(({ clusters, inventory }) => {
-        const hasOwnServer = clusters.some(({ servers }) => servers.some((name) => !from.inventory.groups.hosts.has(name)));
+        const hasOwnServer = clusters.some(({ servers }) => servers.some((name) => !moved.includes(name)));
         return hasOwnServer && !inventory.paths.some((path) => isPartOf(from.inventory, path));
     });
     return suspects.filter(({ file }) => isPartOf(from.inventory, file) || !others.some(({ inventory }) => isPartOf(inventory, file)));

@@ -97,7 +97,7 @@ async function searchFiles(unread: readonly string[], search: Search): Promise<r
   return paths.flatMap((file): Suspect | [] => {
     const text = new TextDecoder().decode(contents.get(file));
     const possible = search.vanished.filter(({ kind, host }) =>
-      kind === 'group' ? !VARIABLES.test(file) : appliesTo(file, host, to.inventory.groups) !== false,
+      kind === 'group' ? !VARIABLES.test(file) : (appliesTo(file, host, to.inventory.groups) ?? isEdited(file)),
     );
     const assigned = new Set(
       text
@@ -123,10 +123,10 @@ async function searchFiles(unread: readonly string[], search: Search): Promise<r
   });
 }
 
-/** The inventory of another cluster has the same variables, and may take a host over. */
+/** A complete inventory of its own, such as that of another cluster, has the same variables and may list the same host. */
 async function withoutOtherClusters(
   suspects: readonly Suspect[],
-  { from, inputs }: Search,
+  { from, inputs, vanished }: Search,
 ): Promise<readonly Suspect[]> {
   if (suspects.length === 0) return [];
   const anyCluster = { ...inputs, clusterGroups: [] };
@@ -138,8 +138,10 @@ async function withoutOtherClusters(
     anyCluster,
     existing.map((path) => ({ path, files: [path] })),
   );
+  // Where the order of the hosts gives the roles, a file with only the vanished hosts has a server too.
+  const moved = vanished.flatMap(({ kind, host }) => (kind === 'group' ? host : []));
   const others = [...(await listInventories(from.files, anyCluster)), ...found].filter(({ clusters, inventory }) => {
-    const hasOwnServer = clusters.some(({ servers }) => servers.some((name) => !from.inventory.groups.hosts.has(name)));
+    const hasOwnServer = clusters.some(({ servers }) => servers.some((name) => !moved.includes(name)));
     return hasOwnServer && !inventory.paths.some((path) => isPartOf(from.inventory, path));
   });
   return suspects.filter(

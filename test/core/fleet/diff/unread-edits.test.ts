@@ -186,6 +186,18 @@ describe('an edit passes', () => {
       { ...WITHOUT_HOST, 'inventory/hosts.orig': MACS['inventory/hosts'] },
       REMOVED,
     ],
+    [
+      'removes a host that a complete inventory lists',
+      { 'inventory/setup': MACS['inventory/hosts'] },
+      WITHOUT_HOST,
+      REMOVED,
+    ],
+    [
+      'deletes a role that an unchanged play sets',
+      { 'inventory/reset.yml': `- vars: { ${AGENT} }` },
+      WITHOUT_ROLE,
+      PROMOTED,
+    ],
     ['removes a host and its password', {}, { ...WITHOUT_HOST, 'vault.yml': encrypt('a: b') }, REMOVED],
     [
       'removes a host and links a document',

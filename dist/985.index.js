@@ -47944,6 +47944,8 @@ var search = __webpack_require__(42820);
 
 
 const MAY_BE_READ = /(?:^|\/)[^/.~]+$|\.(?:ya?ml|json|ini|toml|cfg|txt|vault|py|sh)$/i;
+const MAY_LIST_HOSTS = /^\[|hosts|children|^\$ANSIBLE_VAULT/m;
+const IS_PLAYBOOK = /^- /m;
 const VARIABLES = /(?:^|\/)(?:group|host)_vars(?:\/|$)/;
 async function findSuspect(search) {
     const { from, to, vanished } = search;
@@ -47987,7 +47989,7 @@ async function searchFiles(unread, search) {
             .replace(/^\s*#.*/gm, '')
             .matchAll(/\b(\w+)["']?\s*[:=]/g)
             .map(([, name]) => name));
-        const mayList = possible.some(({ kind }) => kind === 'group') && /^\[|hosts|children|^\$ANSIBLE/m.test(text);
+        const mayList = possible.some(({ kind }) => kind === 'group') && MAY_LIST_HOSTS.test(text) && !IS_PLAYBOOK.test(text);
         const merged = mayList
             ? new inventory_inventory/* Inventory */.r([...to.inventory.paths, file], new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword), [])
             : null;

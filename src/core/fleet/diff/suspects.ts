@@ -42,6 +42,8 @@ export interface Suspect {
 
 /** Documents and editors' backups have other extensions. */
 const MAY_BE_READ = /(?:^|\/)[^/.~]+$|\.(?:ya?ml|json|ini|toml|cfg|txt|vault|py|sh)$/i;
+const MAY_LIST_HOSTS = /^\[|hosts|children|^\$ANSIBLE_VAULT/m;
+const IS_PLAYBOOK = /^- /m;
 const VARIABLES = /(?:^|\/)(?:group|host)_vars(?:\/|$)/;
 
 export async function findSuspect(search: Search): Promise<Suspect | undefined> {
@@ -106,7 +108,8 @@ async function searchFiles(unread: readonly string[], search: Search): Promise<r
         .map(([, name]) => name),
     );
     // Reading the file after the inventory's own shows whether it would bring a host back into its group.
-    const mayList = possible.some(({ kind }) => kind === 'group') && /^\[|hosts|children|^\$ANSIBLE/m.test(text);
+    const mayList =
+      possible.some(({ kind }) => kind === 'group') && MAY_LIST_HOSTS.test(text) && !IS_PLAYBOOK.test(text);
     const merged = mayList
       ? new Inventory([...to.inventory.paths, file], new CommitReader(contents, inputs.vaultPassword), [])
       : null;

@@ -648,7 +648,7 @@ function isWritingCommand({ kind }) {
 const SWITCHES = {
     rollout: '--rollout',
     rolloutAgents: 'all',
-    noRollout: '--rollout none',
+    noRollout: ['--rollout', 'none'],
     forceUnreachable: '--force-unreachable',
     allowRollback: '--allow-rollback',
     onlyOutdated: '--only-outdated',
@@ -697,9 +697,9 @@ function listArguments(action) {
         words.push(action.to);
     if (action.kind === 'recover' && action.snapshot !== undefined)
         words.push('--snapshot', action.snapshot);
-    for (const [name, text] of Object.entries(SWITCHES)) {
+    for (const [name, added] of Object.entries(SWITCHES)) {
         if (action[name])
-            words.push(...text.split(' '));
+            words.push(...[added].flat());
     }
     if (action.ignorePreflight !== undefined)
         words.push('--ignore-preflight', action.ignorePreflight.join());

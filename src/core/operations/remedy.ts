@@ -72,7 +72,7 @@ const SWITCHES = {
   rollout: '--rollout',
   /** Set only together with `rollout`, to give `--rollout all`. */
   rolloutAgents: 'all',
-  noRollout: '--rollout none',
+  noRollout: ['--rollout', 'none'],
   forceUnreachable: '--force-unreachable',
   allowRollback: '--allow-rollback',
   onlyOutdated: '--only-outdated',
@@ -187,8 +187,8 @@ function listArguments(action: FleetRoleCommand): readonly string[] {
   if ('host' in action) words.push(action.host);
   if (action.kind === 'move') words.push(action.to);
   if (action.kind === 'recover' && action.snapshot !== undefined) words.push('--snapshot', action.snapshot);
-  for (const [name, text] of Object.entries(SWITCHES)) {
-    if (action[name as Switch]) words.push(...text.split(' '));
+  for (const [name, added] of Object.entries(SWITCHES)) {
+    if (action[name as Switch]) words.push(...[added].flat());
   }
   if (action.ignorePreflight !== undefined) words.push('--ignore-preflight', action.ignorePreflight.join());
   return words;

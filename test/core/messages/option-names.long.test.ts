@@ -46,7 +46,8 @@ describe('the CLI accepts what a message tells the user to type', () => {
 
   test.each(SWITCH_NAMES)('the switch %s', (name) => {
     useCliWording();
-    for (const value of [true, false]) expect(parse(optionValue(name, value))).toMatchObject({ [name]: `${value}` });
+    expect(parse(optionValue(name, true))).toMatchObject({ [name]: 'true' });
+    expect(parse(optionValue(name, false))).toMatchObject({ [name]: name === 'rollout' ? 'none' : 'false' });
   });
 
   // The mode is the command itself.

@@ -135,7 +135,9 @@ stage('with an agent token, the demoted server has no CA key left, and can be pr
     ['mini-1', 'mini-2'],
     ['mini-2', 'mini-1'],
   ];
+  const manifests = '/var/lib/rancher/k3s/server/manifests';
   for (const [agent, server] of moves) {
+    await fleet.machine(agent).run(`mkdir -p ${manifests} && echo '# only on ${agent}' >${manifests}/own.yaml`);
     const { code, stdout, stderr } = await user.run(['apply', '--yes']);
     expect(code, stdout + stderr).toBe(0);
     expect.soft(unwrapped(stdout)).toMatch(new RegExp(`permanently deletes .* on ${agent}\\..*Drained`));
@@ -143,6 +145,8 @@ stage('with an agent token, the demoted server has no CA key left, and can be pr
     expect(await fleet.voters(server)).toEqual([server]);
     expect(await fleet.ready(server)).toEqual(['mini-1', 'mini-2']);
     expect.soft(await leftoverKeys(fleet, 'k3s-ansible', agent, server)).toBe('');
+    expect.soft(unwrapped(stdout)).toContain(`manifests stay on ${agent}, in ${manifests}.demoted`);
+    await fleet.machine(agent).run(`grep -q 'only on ${agent}' ${manifests}.demoted/own.yaml`);
     await user.git('revert', '--no-edit', 'HEAD');
   }
 });

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
@@ -22,7 +22,8 @@ async function listWithAnsible({ files, sources, playbookDir }) {
       if (typeof content === 'string') writeFileSync(join(root, path), content);
       else if (content !== null) symlinkSync(content.link, join(root, path));
     }
-    const args = ['--list', '--playbook-dir', playbookDir, '--vault-password-file', 'password'];
+    // On standard output, ansible-core 2.22 masks what it has decrypted.
+    const args = ['--list', '--output', 'listing', '--playbook-dir', playbookDir, '--vault-password-file', 'password'];
     const { promise, resolve, reject } = Promise.withResolvers<string>();
     execFile(
       `${NEWEST}/ansible-inventory`,
@@ -30,7 +31,8 @@ async function listWithAnsible({ files, sources, playbookDir }) {
       { cwd: root, env: { ...process.env, LC_ALL: 'C.UTF-8' } },
       (error, stdout) => (error ? reject(error) : resolve(stdout)),
     );
-    return JSON.parse(await promise);
+    await promise;
+    return JSON.parse(readFileSync(join(root, 'listing'), 'utf8'));
   } finally {
     rmSync(root, { recursive: true });
   }

@@ -1372,8 +1372,9 @@ function isKnownVariable(name) {
 function isReadVariable(name) {
     return isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
 }
+const LOGIN_VARIABLES = new Set([...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].filter((name) => !name.endsWith('_host')));
 function isLoginVariable(name) {
-    return [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].includes(name) && !name.endsWith('_host');
+    return LOGIN_VARIABLES.has(name);
 }
 const SENSITIVE = new Set([...FLAG_VARIABLES, 'ansible_ssh_common_args', 'ansible_ssh_extra_args']);
 function isFreeForm(name) {

@@ -11450,8 +11450,8 @@ function noClusterProblem(path, candidate) {
 
 const ROUNDS = ['configured', 'previous', 'byName', 'others'];
 async function readInventoryAt(files, inputs, path) {
-    const [link = path] = (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .listDirectory */ .KG)(files.entries, (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .normalizePath */ .Fd)(path) ?? path);
-    const location = (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, path) ?? (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, link);
+    const findLink = () => (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .listDirectory */ .KG)(files.entries, (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .normalizePath */ .Fd)(path) ?? path)[0] ?? path;
+    const location = (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, path) ?? (0,_core_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .inventoryAt */ .oW)(files.entries, findLink());
     if (location === null) {
         const message = `The inventory ${path} is not in this commit. Correct the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .option */ .uK)('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
         return { code: 'no-inventory', message, file: null };
@@ -15791,8 +15791,7 @@ function readConfiguredSources(entries, configs) {
     const missing = [];
     for (const [config, bytes] of configs) {
         const sources = [];
-        for (const written of inventoriesIn(new TextDecoder().decode(bytes))) {
-            const path = (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .joinPath */ .uJ)((0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(config), written);
+        for (const path of inventoriesIn(config, bytes)) {
             const source = (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .inventoryAt */ .oW)(entries, path);
             if (source !== null)
                 sources.push(source);
@@ -15808,7 +15807,7 @@ function readConfiguredSources(entries, configs) {
 }
 async function listAbsentSources(files) {
     const { entries } = files;
-    const named = [...(await files.read(configPaths(entries)))].flatMap(([config, bytes]) => inventoriesIn(new TextDecoder().decode(bytes)).map((written) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .joinPath */ .uJ)((0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(config), written)));
+    const named = [...(await files.read(configPaths(entries)))].flatMap(([config, bytes]) => inventoriesIn(config, bytes));
     return named.filter((path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .inventoryAt */ .oW)(entries, path) === null);
 }
 function listPossibleInventories(entries) {
@@ -15839,9 +15838,9 @@ function mayBeInventory(content) {
     const text = new TextDecoder().decode(content);
     return /(?:^|[\s{,"'])hosts["']?\s*:|^\[[^\]\n]+\]\s*$/m.test(text) && /server|master|control|runner/i.test(text);
 }
-function inventoriesIn(config) {
-    const paths = (0,_ansible_cfg_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAnsibleCfg */ .E)(config)('defaults', 'inventory')?.split(',') ?? [];
-    return paths.flatMap((path) => path.trim() || []);
+function inventoriesIn(config, bytes) {
+    const paths = (0,_ansible_cfg_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAnsibleCfg */ .E)(new TextDecoder().decode(bytes))('defaults', 'inventory')?.split(',') ?? [];
+    return paths.flatMap((path) => path.trim() || []).map((path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .joinPath */ .uJ)((0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(config), path));
 }
 
 
@@ -21028,9 +21027,9 @@ function leftoverKeysNotes(facts, steps) {
     ];
 }
 function wayBackNotes(facts, host) {
-    const { release, backup } = facts.members.record?.wayBack ?? {};
-    if (!backup?.startsWith(`${host.name}:/`) || !(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .mayHoldWayBack */ .Tp)(facts, host))
+    if (!(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .hasRecordedBackup */ .tq)(facts, host) || !(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .mayHoldWayBack */ .Tp)(facts, host))
         return [];
+    const release = facts.members.record?.wayBack?.release;
     const message = `The backup that can take the cluster back to k3s ${release} was saved on ${host.name}, and purge-keys deletes the backups in its data directory too. If you may need that one, copy it first: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/reference/hosts.md#delete-leftover-data')}.`;
     return [{ code: 'leftover-keys', message, hosts: [host.name] }];
 }
@@ -37084,6 +37083,8 @@ function isDriftCheck({ mode }) {
 /* harmony import */ var _lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32541);
 /* harmony import */ var _purge_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9775);
 /* harmony import */ var _upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
+/* harmony import */ var _upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35461);
+
 
 
 
@@ -37115,7 +37116,7 @@ function recordNode(facts, host, hasBlocker) {
 function testMarks(facts, host, hasBlocker) {
     const { name } = host;
     const isUnreachable = host.observation?.kind === 'unreachable' && !host.answersSsh;
-    const { maintenance, wayBack } = facts.members.record ?? {};
+    const { maintenance } = facts.members.record ?? {};
     const { deferred, unverified } = (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts);
     const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isDown */ .Pj)(facts, host);
     const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
@@ -37133,7 +37134,7 @@ function testMarks(facts, host, hasBlocker) {
         unreachable: isUnreachable,
         blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
         unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
-        backup: wayBack?.backup?.startsWith(`${name}:/`),
+        backup: (0,_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .hasRecordedBackup */ .tq)(facts, host),
     };
 }
 function listMarked(record, mark) {
@@ -37463,6 +37464,7 @@ function describeTurn(facts, host) {
 /* harmony export */   K6: () => (/* binding */ nextWayBack),
 /* harmony export */   N9: () => (/* binding */ recordedWayBack),
 /* harmony export */   Tp: () => (/* binding */ mayHoldWayBack),
+/* harmony export */   tq: () => (/* binding */ hasRecordedBackup),
 /* harmony export */   uu: () => (/* binding */ canGoBackFromNow)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
@@ -37480,12 +37482,15 @@ function recordedWayBack(facts) {
     const holder = facts.host(stored.backup?.slice(0, stored.backup.indexOf(':/')) ?? '');
     return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
 }
-function mayHoldWayBack(facts, { name }) {
+function hasRecordedBackup({ members }, { name }) {
+    return members.record?.wayBack?.backup?.startsWith(`${name}:/`) === true;
+}
+function mayHoldWayBack(facts, host) {
     const { maintenance, wayBack } = facts.members.record ?? {};
     const versions = facts.hosts.flatMap(({ nodeVersion }) => nodeVersion || []);
     if (maintenance !== undefined || versions.some((each) => (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, each)))
         return true;
-    if (!wayBack?.backup?.startsWith(`${name}:/`))
+    if (wayBack === undefined || !hasRecordedBackup(facts, host))
         return false;
     return versions.some((each) => !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(each, wayBack.release, true));
 }
@@ -48076,7 +48081,7 @@ function listLostVariables(host, base, head) {
     }
     return lost;
 }
-function changesHosts(before, after) {
+function differsForApply(before, after) {
     if (!after.valid)
         return true;
     const { changes, pairs } = (0,compare_clusters/* compareClusters */.$)(before, after);
@@ -48134,7 +48139,7 @@ async function findUnreadFileOfBase(after, { base, head, inputs, isEdited }) {
 }
 async function examineEdit(from, to, sides) {
     const vanished = listVanished(from, sides.from.inventory, sides.to.inventory);
-    return vanished.length > 0 && changesHosts(from, to) ? findSuspect({ ...sides, vanished }) : undefined;
+    return vanished.length > 0 && differsForApply(from, to) ? findSuspect({ ...sides, vanished }) : undefined;
 }
 function describeSuspect(suspect, head, inputs) {
     const { file, item, kind } = suspect;
@@ -53960,7 +53965,7 @@ async function findReviewedChanges(input, record, { isOnlyForMerges, findPullReq
     const { cluster, hosts } = input.desired;
     const { commit: head, inventory } = fleets.head;
     const deferred = record?.pending?.deferred ?? [];
-    const search = { fleets, repository, findPullRequest, earlier: listEarlierCommits(input, record, head) };
+    const search = { fleets, repository, findPullRequest, earlier: listPossibleBases(input, record, head) };
     const ofHead = await findPullRequest([head], inventory);
     const accepted = new Set();
     const reasons = new Set();
@@ -54020,7 +54025,7 @@ async function findReviewedChanges(input, record, { isOnlyForMerges, findPullReq
 async function findAnnouncedDeletions(input, record, demoted, history) {
     const { cluster } = input.desired;
     const { commit: head, inventory } = history.fleets.head;
-    const search = { ...history, earlier: listEarlierCommits(input, record, head) };
+    const search = { ...history, earlier: listPossibleBases(input, record, head) };
     const announced = [];
     try {
         for (const host of demoted) {
@@ -54040,7 +54045,7 @@ async function findAnnouncedDeletions(input, record, demoted, history) {
     }
     return announced;
 }
-function listEarlierCommits({ baseCommit }, record, head) {
+function listPossibleBases({ baseCommit }, record, head) {
     const { removed = [], commits: unfinished = [] } = record?.pending ?? {};
     const recorded = [...unfinished.toReversed(), baseCommit ?? head, ...removed.map(({ commit }) => commit)];
     return recorded.filter((commit) => commit !== head);

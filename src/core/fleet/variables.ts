@@ -137,9 +137,13 @@ export function isReadVariable(name: string): boolean {
   return isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
 }
 
+const LOGIN_VARIABLES = new Set(
+  [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].filter((name) => !name.endsWith('_host')),
+);
+
 /** An offline plan is the same without such a variable. */
 export function isLoginVariable(name: string): boolean {
-  return [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].includes(name) && !name.endsWith('_host');
+  return LOGIN_VARIABLES.has(name);
 }
 
 /** Free-form values that may contain a token or a password. */

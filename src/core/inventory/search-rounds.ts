@@ -79,8 +79,7 @@ function readConfiguredSources(
   const missing: string[] = [];
   for (const [config, bytes] of configs) {
     const sources: InventorySource[] = [];
-    for (const written of inventoriesIn(new TextDecoder().decode(bytes))) {
-      const path = joinPath(folderOf(config), written);
+    for (const path of inventoriesIn(config, bytes)) {
       const source = inventoryAt(entries, path);
       if (source !== null) sources.push(source);
       else if (normalizePath(path) !== null) missing.push(path);
@@ -97,7 +96,7 @@ function readConfiguredSources(
 export async function listAbsentSources(files: CommitFiles): Promise<readonly string[]> {
   const { entries } = files;
   const named = [...(await files.read(configPaths(entries)))].flatMap(([config, bytes]) =>
-    inventoriesIn(new TextDecoder().decode(bytes)).map((written) => joinPath(folderOf(config), written)),
+    inventoriesIn(config, bytes),
   );
   return named.filter((path) => inventoryAt(entries, path) === null);
 }
@@ -144,8 +143,8 @@ export function mayBeInventory(content: Uint8Array | undefined): boolean {
   return /(?:^|[\s{,"'])hosts["']?\s*:|^\[[^\]\n]+\]\s*$/m.test(text) && /server|master|control|runner/i.test(text);
 }
 
-/** The inventory paths in the `[defaults]` section of an `ansible.cfg`. */
-function inventoriesIn(config: string): readonly string[] {
-  const paths = parseAnsibleCfg(config)('defaults', 'inventory')?.split(',') ?? [];
-  return paths.flatMap((path) => path.trim() || []);
+/** The inventory paths in the `[defaults]` section of an `ansible.cfg`, from the repository root. */
+function inventoriesIn(config: string, bytes: Uint8Array): readonly string[] {
+  const paths = parseAnsibleCfg(new TextDecoder().decode(bytes))('defaults', 'inventory')?.split(',') ?? [];
+  return paths.flatMap((path) => path.trim() || []).map((path) => joinPath(folderOf(config), path));
 }

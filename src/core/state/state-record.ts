@@ -10,6 +10,7 @@ import type { HostFacts } from './host-facts.js';
 import { storedWork } from './lost-hosts/deferred-work.js';
 import { hasAgentToken } from './purge-keys.js';
 import { findNodeAwaitingWorkloads, isDown, listTriedReleases } from './upgrade/progress.js';
+import { hasRecordedBackup } from './upgrade/way-back.js';
 
 /** What one run has seen of one cluster. These types are a stored format, so their keys must not change. */
 export interface StateRecord {
@@ -80,7 +81,7 @@ function recordNode(facts: Facts, host: HostFacts, hasBlocker: boolean): NodeRec
 function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
   const { name } = host;
   const isUnreachable = host.observation?.kind === 'unreachable' && !host.answersSsh;
-  const { maintenance, wayBack } = facts.members.record ?? {};
+  const { maintenance } = facts.members.record ?? {};
   const { deferred, unverified } = storedWork(facts);
   const isLeftDown = listTriedReleases(facts, host).length > 0 && isDown(facts, host);
   const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
@@ -99,7 +100,7 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
     unreachable: isUnreachable,
     blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
     unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
-    backup: wayBack?.backup?.startsWith(`${name}:/`),
+    backup: hasRecordedBackup(facts, host),
   };
 }
 

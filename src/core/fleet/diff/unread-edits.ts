@@ -12,7 +12,7 @@ import { readInventory } from '../inventory-search/candidates.js';
 import type { FindInputs, ReadFleet } from '../read-fleet.js';
 import { findBaseCluster } from './continuity.js';
 import { findSuspect, type Search, type Side, type Suspect } from './suspects.js';
-import { changesHosts, listVanished } from './vanished.js';
+import { differsForApply, listVanished } from './vanished.js';
 
 export interface EditedCommits {
   readonly base: ReadFleet & { readonly files: CommitFiles };
@@ -75,7 +75,7 @@ export async function findUnreadFileOfBase(
 
 async function examineEdit(from: Cluster, to: Cluster, sides: Omit<Search, 'vanished'>): Promise<Suspect | undefined> {
   const vanished = listVanished(from, sides.from.inventory, sides.to.inventory);
-  return vanished.length > 0 && changesHosts(from, to) ? findSuspect({ ...sides, vanished }) : undefined;
+  return vanished.length > 0 && differsForApply(from, to) ? findSuspect({ ...sides, vanished }) : undefined;
 }
 
 function describeSuspect(suspect: Suspect, head: Side, inputs: FindInputs): Problem {

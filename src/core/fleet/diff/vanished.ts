@@ -58,7 +58,7 @@ function listLostVariables(host: string, base: Inventory, head: Inventory): read
 }
 
 /** Whether an apply would act on the difference. Other connection settings only decide whether it reaches a host. */
-export function changesHosts(before: Cluster, after: Cluster): boolean {
+export function differsForApply(before: Cluster, after: Cluster): boolean {
   if (!after.valid) return true;
   const { changes, pairs } = compareClusters(before, after);
   const hasOtherSettings = (host: Host): boolean => {

@@ -58,8 +58,8 @@ export async function readInventoryAt(
   path: string,
 ): Promise<Candidate | NotFound> {
   // A directory that has only links is read through its first one, whose error then says so.
-  const [link = path] = listDirectory(files.entries, normalizePath(path) ?? path);
-  const location = inventoryAt(files.entries, path) ?? inventoryAt(files.entries, link);
+  const findLink = (): string => listDirectory(files.entries, normalizePath(path) ?? path)[0] ?? path;
+  const location = inventoryAt(files.entries, path) ?? inventoryAt(files.entries, findLink());
   if (location === null) {
     const message = `The inventory ${path} is not in this commit. Correct the ${option('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
     return { code: 'no-inventory', message, file: null };

@@ -8,7 +8,7 @@ import { listHostsOfSelectedSteps } from '#core/operations/step-properties.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { losesServerToken } from '#core/state/purge-keys.js';
-import { mayHoldWayBack } from '#core/state/upgrade/way-back.js';
+import { hasRecordedBackup, mayHoldWayBack } from '#core/state/upgrade/way-back.js';
 import { formatList, namesOf } from '#core/text/lists.js';
 
 const DELETED = 'the CA keys, the datastore and the snapshots';
@@ -70,8 +70,8 @@ export function leftoverKeysNotes(facts: Facts, steps: readonly Step[]): readonl
 
 /** The command that deletes the keys deletes the former server's snapshots too. */
 export function wayBackNotes(facts: Facts, host: HostFacts): readonly Note[] {
-  const { release, backup } = facts.members.record?.wayBack ?? {};
-  if (!backup?.startsWith(`${host.name}:/`) || !mayHoldWayBack(facts, host)) return [];
+  if (!hasRecordedBackup(facts, host) || !mayHoldWayBack(facts, host)) return [];
+  const release = facts.members.record?.wayBack?.release;
   const message = `The backup that can take the cluster back to k3s ${release} was saved on ${host.name}, and purge-keys deletes the backups in its data directory too. If you may need that one, copy it first: see ${manualLink('docs/reference/hosts.md#delete-leftover-data')}.`;
   return [{ code: 'leftover-keys', message, hosts: [host.name] }];
 }

@@ -21,16 +21,21 @@ export function recordedWayBack(facts: Facts): WayBack {
   return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
 }
 
+/** Whether the backup of the recorded way back was saved on this host. */
+export function hasRecordedBackup({ members }: Facts, { name }: HostFacts): boolean {
+  return members.record?.wayBack?.backup?.startsWith(`${name}:/`) === true;
+}
+
 /**
  * Whether the owner may need a snapshot on this host to undo an upgrade: while one is unfinished, while a node runs a
  * halted release, and after one that the servers cannot undo in place. A new snapshot is no substitute, because the old
  * release could not read it.
  */
-export function mayHoldWayBack(facts: Facts, { name }: HostFacts): boolean {
+export function mayHoldWayBack(facts: Facts, host: HostFacts): boolean {
   const { maintenance, wayBack } = facts.members.record ?? {};
   const versions = facts.hosts.flatMap(({ nodeVersion }) => nodeVersion || []);
   if (maintenance !== undefined || versions.some((each) => isHalted(facts, each))) return true;
-  if (!wayBack?.backup?.startsWith(`${name}:/`)) return false;
+  if (wayBack === undefined || !hasRecordedBackup(facts, host)) return false;
   return versions.some((each) => !mayGoBackInPlace(each, wayBack.release, true));
 }
 

@@ -68,7 +68,7 @@ export async function findReviewedChanges(
   const { cluster, hosts } = input.desired;
   const { commit: head, inventory } = fleets.head;
   const deferred = record?.pending?.deferred ?? [];
-  const search = { fleets, repository, findPullRequest, earlier: listEarlierCommits(input, record, head) };
+  const search = { fleets, repository, findPullRequest, earlier: listPossibleBases(input, record, head) };
   const ofHead = await findPullRequest([head], inventory);
   const accepted = new Set<string>();
   const reasons = new Set<string>();
@@ -140,7 +140,7 @@ export async function findAnnouncedDeletions(
 ): Promise<readonly string[]> {
   const { cluster } = input.desired;
   const { commit: head, inventory } = history.fleets.head;
-  const search = { ...history, earlier: listEarlierCommits(input, record, head) };
+  const search = { ...history, earlier: listPossibleBases(input, record, head) };
   const announced: string[] = [];
   try {
     for (const host of demoted) {
@@ -160,7 +160,7 @@ export async function findAnnouncedDeletions(
   return announced;
 }
 
-function listEarlierCommits(
+function listPossibleBases(
   { baseCommit }: PlanInput,
   record: LastAppliedRecord | null,
   head: string,

@@ -309,7 +309,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(931)]).then(__webpack_require__.bind(__webpack_require__, 61931));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(696)]).then(__webpack_require__.bind(__webpack_require__, 15696));
             return runInit(options, context, logger);
         }
         case 'export': {
@@ -408,6 +408,7 @@ function configIn(directory) {
 
 const TIMEOUT_SECONDS = 60;
 const NOT_LOGGED_IN = 4;
+const LETS_WRITERS_PUSH = /^(?:creation|deletion|non_fast_forward|required_(?:linear_history|signatures)|copilot_code_review|max_file_\w+|\w+_pattern)$/;
 class GitHubRepository {
     server;
     name;
@@ -450,7 +451,10 @@ class GitHubRepository {
         const scope = environment === null ? [] : [`--env=${environment}`];
         await gh(this.server, ['secret', 'set', name, '--repo', `${this.server}/${this.name}`, ...scope], value);
     }
-    async requiresPullRequests(branch) {
+    get isEnterpriseServer() {
+        return this.server !== 'github.com' && !this.server.endsWith('.ghe.com');
+    }
+    async isProtected(branch) {
         const path = `branches/${encodeURIComponent(branch)}`;
         const details = await this.find(path);
         if (!details?.protected)
@@ -462,10 +466,7 @@ class GitHubRepository {
         });
         if (rules === 'ignored')
             return false;
-        if (rules?.some(({ type }) => type === 'pull_request'))
-            return true;
-        const classic = await this.find(`${path}/protection`, [403, 404]);
-        return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
+        return details.protection?.enabled !== false || (rules ?? []).some(({ type }) => !LETS_WRITERS_PUSH.test(type));
     }
     async lacksAction(action) {
         if (this.server !== 'github.com')

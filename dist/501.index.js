@@ -668,17 +668,16 @@ var variables = __webpack_require__(71185);
 ;// CONCATENATED MODULE: ./lib/workstation/inventory-editor/sops-use.js
 
 
-function sopsUse(local, keyless, plans) {
+function sopsUse(local, keyless) {
     const hosts = (0,fleet/* allHosts */.FD)(local.fleet);
     const lockedIn = ({ inventory }) => {
         const locked = new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []));
         return [...locked].filter(({ names }) => names !== null);
     };
     const files = lockedIn(keyless);
-    const connects = plans ||
-        files.some(({ names }) => names?.some(variables/* isReadVariable */.$V)) ||
+    const connects = files.some(({ names }) => names?.some(variables/* isReadVariable */.$V)) ||
         (files.length > 0 && settingsOf(local) !== settingsOf(keyless));
-    return { plans, connects, isLocked: lockedIn(local).length > 0, files };
+    return { connects, isLocked: lockedIn(local).length > 0, files };
 }
 function settingsOf(reading) {
     return JSON.stringify((0,fleet/* allHosts */.FD)(reading.fleet).map((host) => [host, host.connection.becomePassword?.()]));
@@ -702,9 +701,10 @@ async function readProject(checkout, visible, inputs, audience = 'others') {
     const { inventory, source: named } = requireValid(reading, files, audience);
     const merged = await findMergedSource(files, inputs, named);
     const source = merged ?? named;
-    const withoutVault = inputs.vaultPassword === null ? reading : await (0,read_fleet/* readFleet */.p)(files, { ...inputs, vaultPassword: null }, null);
-    const withoutSops = usedSops ? await (0,read_fleet/* readFleet */.p)(files, { ...inputs, sops: undefined }, null) : reading;
-    const hasOtherTopology = (other) => topologyOf(other.fleet) !== topologyOf(fleet);
+    const readWithout = (key) => (0,read_fleet/* readFleet */.p)(files, { ...inputs, isKeylessByDesign: true, ...key }, null);
+    const withoutVault = inputs.vaultPassword === null ? reading : await readWithout({ vaultPassword: null });
+    const withoutSops = usedSops ? await readWithout({ sops: undefined }) : reading;
+    const hiddenBy = { vault: findHidden(fleet, withoutVault.fleet), sops: findHidden(fleet, withoutSops.fleet) };
     const ignoredConfigs = merged === undefined ? [] : (0,search_rounds/* configPaths */.hg)(files.entries).filter((each) => ignored.includes(each));
     return {
         checkout,
@@ -713,10 +713,16 @@ async function readProject(checkout, visible, inputs, audience = 'others') {
         source,
         inventory,
         fleet,
-        needsVault: hasOtherTopology(withoutVault),
-        sops: sopsUse(reading, withoutSops, hasOtherTopology(withoutSops)),
+        hiddenBy,
+        sops: sopsUse(reading, withoutSops),
         ignored: [...ignoredConfigs, ...(0,ignored_files/* ignoredVariables */.Yg)(files, source, (0,candidates/* playbookDirOf */.GK)(inputs), ignored)],
     };
+}
+function findHidden(whole, keyless) {
+    const rolesOf = ({ clusters }) => JSON.stringify(clusters.map(({ valid, hosts }) => [valid, hosts.map(({ name, role }) => [name, role]).sort()]));
+    if (rolesOf(keyless) !== rolesOf(whole))
+        return 'roles';
+    return topologyOf(keyless) === topologyOf(whole) ? 'nothing' : 'addresses';
 }
 async function readAndWatchSops(files, inputs) {
     const { sops } = inputs;

@@ -242,10 +242,12 @@ class VariableReader {
     locked = [];
     #inventory;
     #fallback;
-    constructor(inventory, host, fallback) {
+    #dispensable;
+    constructor(inventory, host, fallback, dispensable = []) {
         this.#inventory = inventory;
         this.host = host;
         this.#fallback = fallback;
+        this.#dispensable = dispensable;
     }
     nameOf(...names) {
         return names.find((name) => this.isSet(name)) ?? names[0] ?? '';
@@ -353,6 +355,8 @@ class VariableReader {
         this.problem(code, name, `${name} of ${this.host} ${fault}. Set it to ${accepted}.`);
     }
     #unresolved({ name, why, code, isLocked }) {
+        if (isLocked && this.#dispensable.includes(name))
+            return;
         const message = code === 'unresolved-template'
             ? `${name} of ${this.host} is a template that ${why}.${isLocked ? '' : ' Replace it with a literal value.'}`
             : `${name} of ${this.host} ${why}.`;

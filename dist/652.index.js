@@ -182,6 +182,7 @@ function isOnWeb() {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Be: () => (/* binding */ adviseOnVaultPassword),
 /* harmony export */   Ev: () => (/* binding */ optionNoun),
 /* harmony export */   Fw: () => (/* binding */ commandFor),
 /* harmony export */   Gw: () => (/* binding */ withGivenOptions),
@@ -324,6 +325,11 @@ function optionValue(name, value) {
 }
 function optionToChange(name) {
     return (0,_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .currentWorkflow */ .Tw)() === null ? bareOption(name) : `\`${name}\` ${_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .IN_WORKFLOW_FILE */ .rJ}`;
+}
+function adviseOnVaultPassword() {
+    if ((0,_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .currentWorkflow */ .Tw)() === null)
+        return `Set the ${option('vault-password')}`;
+    return `To give the workflow the password, run ${commandFor('init', '-J')}`;
 }
 function commandFor(...args) {
     const words = ['fleet-role', ...args];

@@ -1256,6 +1256,7 @@ function describeSideEffects({ moved }) {
 /* harmony export */   H3: () => (/* binding */ PREFIX),
 /* harmony export */   MA: () => (/* binding */ KNOWN_VARIABLES),
 /* harmony export */   Of: () => (/* binding */ ROLLOUT),
+/* harmony export */   P1: () => (/* binding */ ADDRESS_VARIABLES),
 /* harmony export */   TO: () => (/* binding */ CONNECTION_VARIABLES),
 /* harmony export */   VP: () => (/* binding */ COLLECTION_VARIABLES),
 /* harmony export */   WN: () => (/* binding */ isGlobal),
@@ -1339,6 +1340,12 @@ const ENDPOINT_VARIABLES = [
     'apiserver_endpoint',
     'k3s_registration_address',
     'k3s_control_node_address',
+];
+const ADDRESS_VARIABLES = [
+    ...['node_address', 'tailnet_domain', 'server_url', 'tls_sans', 'api_port'].map((short) => PREFIX + short),
+    ...ENDPOINT_VARIABLES,
+    'ansible_host',
+    'api_port',
 ];
 const FLAG_VARIABLES = ['extra_server_args', 'extra_server_init_args', 'server_config_yaml', 'k3s_server'];
 const HOST_ROLE_VARIABLES = ['k3s_control_node', 'k3s_role', 'k3s_node_type'];

@@ -2117,7 +2117,7 @@ function maskUrlCredentials(text) {
         .replace(INVALID_PORT, MASK);
 }
 const SECRET_WORD = '(?:token|password|secret|key)';
-const ASSIGNMENT = /\\?"?(?:=|: ?)/.source;
+const ASSIGNMENT = /\\?["']?(?: {1,40}= {1,40}|=|: ?)/.source;
 const WAS_AN_OPTION = /(?<=--[\w-]* )/.source;
 const SECRET_LABEL = (0,_core_text_patterns_js__WEBPACK_IMPORTED_MODULE_2__/* .anyOf */ .E)(`${SECRET_WORD}${ASSIGNMENT}`, `${SECRET_WORD} ${WAS_AN_OPTION}`, /\b(?:Bearer|Basic) (?!(?:token|auth)\b)/);
 const FILE_ERROR = /no such file|permission denied|no space left|read-only file system|is a directory/.source;
@@ -11413,9 +11413,7 @@ function noClusterProblem(path, candidate) {
     }
     const message = `No server group with hosts was found in ${path}. Groups and host counts: ${shown}. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .option */ .uK)('server-groups', 'agent-groups')}, or set k3s_control_node: true on each server.`;
     const locked = [...(candidate?.inventory.locked ?? [])].join(', ');
-    const hint = locked === ''
-        ? ''
-        : ` The roles may be in ${locked}, which cannot be read without the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .option */ .uK)('vault-password')}.`;
+    const hint = locked === '' ? '' : ` The roles may be in ${locked}, which is encrypted. ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseOnVaultPassword */ .Be)()}.`;
     return { code: 'no-cluster', message: message + hint, namesFile: true, file: path };
 }
 
@@ -12775,9 +12773,9 @@ function readProvisioning(inventory, reader, tool) {
 
 
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
-function declareHost(inventory, member, tool) {
+function declareHost(inventory, member, tool, isKeylessByDesign) {
     const { name, location } = member;
-    const reader = new variable_reader/* VariableReader */.Wd(inventory, name, location);
+    const reader = new variable_reader/* VariableReader */.Wd(inventory, name, location, isKeylessByDesign ? variables/* ADDRESS_VARIABLES */.P1 : []);
     const connectionReader = new variable_reader/* VariableReader */.Wd(inventory, name, location);
     const lenientReader = new variable_reader/* VariableReader */.Wd(inventory, name, location);
     const isGroupsLayout = member.role !== null;
@@ -13227,6 +13225,7 @@ function undeclaredEndpoint(shared) {
 
 const MAX_HOSTS = 1000;
 function declareClusters(inventory, inputs) {
+    const { isKeylessByDesign = false } = inputs;
     const found = (0,find_clusters/* findClusters */.l)(inventory, inputs);
     const encrypted = (0,validate/* mergeByLocation */.D)(encryptedRoleProblems(inventory));
     if (found.length === 0 && encrypted.length > 0) {
@@ -13235,15 +13234,15 @@ function declareClusters(inventory, inputs) {
     const declared = found.map((cluster) => {
         const members = cluster.members.length > MAX_HOSTS ? [] : cluster.members;
         const tool = recogniseTool(inventory, members);
-        const hosts = members.map((member) => declareHost(inventory, member, tool));
+        const hosts = members.map((member) => declareHost(inventory, member, tool, isKeylessByDesign));
         return { cluster, hosts: withAgentServers(inventory, hosts) };
     });
     const shared = sharedHostProblems(declared);
     const findings = { encrypted, shared, all: inputs.clusterGroups.length > 0 ? [] : found };
-    const clusters = declared.map((each) => buildCluster(inventory, each, findings));
+    const clusters = declared.map((each) => buildCluster(inventory, each, findings, isKeylessByDesign));
     return { clusters, isCertain: found.some(({ isCertain }) => isCertain) };
 }
-function buildCluster(inventory, { cluster, hosts }, findings) {
+function buildCluster(inventory, { cluster, hosts }, findings, isKeylessByDesign) {
     const variableProblems = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
     const unrelated = inventory.skipped
         .filter((entry) => isUnrelated(inventory, cluster, entry))
@@ -13265,7 +13264,9 @@ function buildCluster(inventory, { cluster, hosts }, findings) {
         ...typoProblems(inventory, hosts),
         ...(findings.shared.get(cluster.name) ?? []),
     ]);
-    const locked = encryptedFileWarnings(inventory, hosts);
+    const locked = isKeylessByDesign
+        ? []
+        : [...encryptedFileWarnings(inventory, hosts), ...encryptedConnectionWarnings(inventory, hosts)];
     const sharedAddress = result.valid ? findSharedAddress(inventory, hosts) : undefined;
     const doubts = [];
     if (result.valid) {
@@ -13277,7 +13278,6 @@ function buildCluster(inventory, { cluster, hosts }, findings) {
         ...doubts,
         ...unrelated,
         ...locked,
-        ...encryptedConnectionWarnings(inventory, hosts),
     ];
     return { ...result, sharedAddress, warnings };
 }
@@ -14461,7 +14461,7 @@ class CommitReader {
         const problem = this.read(path, (written, budget) => {
             const isLocked = isEncrypted(written);
             if (isLocked && this.#password === null) {
-                const why = `is encrypted with Ansible Vault and was not read. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}`;
+                const why = `is encrypted with Ansible Vault and was not read. ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnVaultPassword */ .Be)()}`;
                 this.locked.set(path, { file: path, text: written, why, names: null });
                 return;
             }
@@ -14513,7 +14513,7 @@ class CommitReader {
     }
     #open(envelope) {
         if (this.#password === null) {
-            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`is encrypted with Ansible Vault. Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}, or store the value unencrypted`);
+            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`is encrypted with Ansible Vault. ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnVaultPassword */ .Be)()}, or store the value unencrypted`);
             throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('vault-locked', message, null);
         }
         try {
@@ -15541,8 +15541,8 @@ class Inventory {
         const [lockedFile] = error instanceof templates/* Missing */.JR ? this.locked : [];
         if (lockedFile === undefined)
             return { why, code, isLocked: false };
-        const hint = `(it may be in ${lockedFile}, which requires the ${(0,option_names/* option */.uK)('vault-password')})`;
-        return { why: `${why} ${hint}`, code, isLocked: true };
+        const hint = `may be in ${lockedFile}, which is encrypted. ${(0,option_names/* adviseOnVaultPassword */.Be)()}`;
+        return { why: `${why}. It ${hint}`, code, isLocked: true };
     }
     #keepConfidential(variable, value) {
         this.#reader.keepCredentials(variable, value);
@@ -26527,7 +26527,7 @@ function checkUnreadRoles(facts, changing) {
     });
     if (!file || commits.length > 0 || hosts.length === 0)
         return null;
-    const message = `No edit explains why ${(0,lists/* formatList */.ki)((0,lists/* namesOf */.eZ)(hosts))} would change role. The present roles may be in ${file}, which is encrypted. Set the ${(0,option_names/* option */.uK)('vault-password')}.`;
+    const message = `No edit explains why ${(0,lists/* formatList */.ki)((0,lists/* namesOf */.eZ)(hosts))} would change role. The present roles may be in ${file}, which is encrypted. ${(0,option_names/* adviseOnVaultPassword */.Be)()}.`;
     return [{ code: 'unknown-state', message, hosts: (0,lists/* namesOf */.eZ)(facts.hosts) }];
 }
 function checkReviewed(facts, host) {
@@ -28073,7 +28073,7 @@ function checkMissingToken(command, hosts) {
         results.push(result('failure', missing, describe(missing, ''), (0,tools_token/* adviseSettingToken */.qg)()));
     const locked = affected('locked');
     if (locked.length > 0) {
-        const fix = `Set the ${(0,option_names/* option */.uK)('vault-password')} to check the encrypted files too.`;
+        const fix = `It may be in an encrypted file. ${(0,option_names/* adviseOnVaultPassword */.Be)()}.`;
         results.push(result('warning', locked, describe(locked, ' in the readable files'), fix));
     }
     return results;
@@ -47222,27 +47222,34 @@ var addresses = __webpack_require__(2180);
 var fleet_variables = __webpack_require__(71185);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/continuity.js
 var continuity = __webpack_require__(25726);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 ;// CONCATENATED MODULE: ./lib/core/fleet/diff/encrypted-edits.js
 
+
+
 function encryptedEdits({ after, kept, baseInventory, inventory }, changed) {
     const previous = new Map(kept.map(({ old, host }) => [host.name, old.name]));
     const edited = new Set(changed);
-    const contentsOf = (source, host) => source.lockedFilesOf(host).map(({ text }) => text);
     const files = after.hosts.flatMap(({ name }) => {
-        const oldName = previous.get(name) ?? name;
-        const [from, to] = [contentsOf(baseInventory, oldName), contentsOf(inventory, name)];
-        if (from.length === to.length && from.every((text, index) => text === to[index]))
+        const [from, to] = [listLocked(baseInventory, previous.get(name) ?? name), listLocked(inventory, name)];
+        if (from.length === to.length && from.every(({ text }, index) => text === to[index]?.text))
             return [];
-        return [...inventory.lockedFilesOf(name), ...baseInventory.lockedFilesOf(oldName)]
-            .map(({ file }) => file)
-            .filter((file) => edited.has(file));
+        return [...to, ...from].map(({ file }) => file).filter((file) => edited.has(file));
     });
     if (files[0] === undefined)
         return [];
-    const message = `This edit changes ${(0,lists/* listNames */.Zv)([...new Set(files)])}, which could not be decrypted, so it may change roles or addresses that this plan does not show. Plan again with the Vault password or SOPS key.`;
+    const message = `This edit changes ${(0,lists/* listNames */.Zv)([...new Set(files)])}, which could not be decrypted, so it may change roles or addresses that this plan does not show. To see them, run ${(0,option_names/* commandFor */.Fw)('plan')} with the Vault password or SOPS key.`;
     return [{ code: 'encrypted-edit', message, file: files[0], line: null, hosts: [] }];
+}
+function listLocked(inventory, host) {
+    const inline = fleet_variables/* ADDRESS_VARIABLES */.P1.flatMap((name) => {
+        const origin = inventory.resolve(host, name)?.kind === 'unresolved' ? inventory.inlineVaultOf(host, name) : null;
+        return origin?.file ? { file: origin.file, text: JSON.stringify(origin.written) } : [];
+    });
+    return [...inventory.lockedFilesOf(host), ...inline];
 }
 
 // EXTERNAL MODULE: ./lib/core/fleet/discovery/discovered-cluster.js
@@ -47927,8 +47934,6 @@ var hidden_variables = __webpack_require__(56100);
 var inventory_paths = __webpack_require__(99600);
 // EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
 var variables_files = __webpack_require__(8763);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 2 modules
 var candidates = __webpack_require__(82028);
 // EXTERNAL MODULE: ./lib/core/inventory/commit-reader.js
@@ -48155,7 +48160,7 @@ function describeSuspect(suspect, head, inputs) {
 }
 function explain({ file, item, kind }, { inventory }, inputs) {
     if (kind === 'locked')
-        return `which is encrypted. Set the ${(0,option_names/* option */.uK)('vault-password')}, or keep the variable unencrypted.`;
+        return `which is encrypted. ${(0,option_names/* adviseOnVaultPassword */.Be)()}, or keep the variable unencrypted.`;
     if (kind === 'link')
         return 'which is a symbolic link or a submodule. Replace it with a regular file or directory.';
     if (kind === 'absent')
@@ -48471,11 +48476,15 @@ async function createContext(settings, event, io, repository) {
     const plansMerge = commits.base.pullRequest !== undefined || 'isMergeQueue' in event.base;
     if (plansMerge && (await (0,merge_effect/* findMergeEffect */.p)(commits.files, settings.inventory)) === 'none')
         (0,workflow_form/* markAsOnlyPlanning */.nE)();
-    const fleets = await readFleets(repository, commits, settings, io.mask, sops, (0,invocation_io/* audienceOf */.O)(io));
+    const isKeylessByDesign = isPullRequest(io) && !event.contactsHosts;
+    const fleets = await readFleets(repository, commits, { ...settings, isKeylessByDesign }, io.mask, sops, (0,invocation_io/* audienceOf */.O)(io));
     const inputs = createInputs(settings, event, io, fleets);
     const intent = createIntent(settings, { mode: event.mode, head: fleets.head.commit, repository: repository.name }, io);
     const commitRules = chooseCommitRules(settings, event, io, fleets);
     return { settings, event, io, repository, fleets, inputs, intent, commitRules };
+}
+function isPullRequest({ env }) {
+    return /^(?:pull_request|merge_group)/.test(env.GITHUB_EVENT_NAME ?? '');
 }
 function createInputs(settings, event, io, { head, base }) {
     const command = command_properties/* COMMANDS */.Lo[event.mode];
@@ -48517,7 +48526,7 @@ function createReport({ event, fleets, settings, io, repository }, clusters) {
         cancelled: false,
         isWorkTree: event.head === null,
         outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
-        isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
+        isPullRequest: isPullRequest(io),
         repositoryUrl: (0,urls/* repositoryUrl */.Ek)(io.env, repository.name),
         sameInventory: fleets.sameInventory,
         testMerge: sameAsMerge === null ? fleets.testMerge : null,
@@ -48614,8 +48623,7 @@ async function checkSource(context) {
     if (io.env.GITHUB_EVENT_NAME)
         return;
     await checkUncommittedEdits(context);
-    const willPrompt = io.confirm !== undefined && !settings.dryRun;
-    if (willPrompt)
+    if (settings.dryRun || io.confirm !== undefined)
         return;
     const warning = await describeRiskOfRecording(context);
     if (warning !== null)
@@ -58258,10 +58266,11 @@ function countEntries(inventories) {
     return count;
 }
 function selectValuesToHide(inventories, passwords, audience) {
-    const credentials = new Set([...passwords, ...inventories.flatMap((inventory) => [...inventory.credentials])]);
+    const wholeCredentials = [...passwords, ...inventories.flatMap((inventory) => [...inventory.credentials])];
+    const credentials = new Set([...wholeCredentials, ...wholeCredentials.flatMap(listTokenLikeWords)]);
     const quotable = [
         ...[...credentials].filter(({ length }) => length >= secret_names/* MIN_SECRET_LENGTH */.vb),
-        ...inventories.flatMap(listTokenLikeSecrets),
+        ...inventories.flatMap(({ secrets }) => [...secrets].flatMap(listTokenLikeWords)),
     ];
     const values = [
         ...quotable.map((text) => ({ text, variable: 'value', isCredential: false })),
@@ -58271,9 +58280,9 @@ function selectValuesToHide(inventories, passwords, audience) {
         return values;
     return values.filter(({ text, isCredential }) => isCredential || credentials.has(text));
 }
-function listTokenLikeSecrets({ secrets }) {
-    const looksLikeToken = (text) => /^\S{8,}$/.test(text) && /[A-Z\d]|[a-z]{16}/.test(text);
-    return [...secrets].map((secret) => secret.trim()).filter(looksLikeToken);
+function listTokenLikeWords(secret) {
+    const words = new Set([...secret.split(/\s+/), ...secret.split(/[\s"'=:,;@]+/)]);
+    return [...words].filter((word) => word.length >= 8 && /[A-Z\d]|[a-z]{16}/.test(word));
 }
 
 
@@ -58290,7 +58299,11 @@ function listTokenLikeSecrets({ secrets }) {
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48161);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76760);
 /* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38815);
-/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32789);
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32789);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38758);
+/* harmony import */ var _core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(70458);
+
+
 
 
 
@@ -58324,7 +58337,7 @@ function createSops(options) {
             if (status === 0)
                 return { text: stdout };
             return status === EXIT_NO_KEY
-                ? { failure: 'sops has no key for it. Provide one, for example in SOPS_AGE_KEY' }
+                ? { failure: `sops has no key for it. ${adviseOnKey('Provide one, for example in SOPS_AGE_KEY')}` }
                 : { failure: `sops failed with exit code ${status}. Run sops --decrypt on the file for details` };
         }
         finally {
@@ -58340,12 +58353,15 @@ function createSops(options) {
         return result;
     };
 }
+function adviseOnKey(onTerminal) {
+    return (0,_core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_6__/* .currentWorkflow */ .Tw)() === null ? onTerminal : `To give the workflow a key, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('init')}`;
+}
 function describeError(error) {
     if (error.code === 'ENOENT')
-        return 'the sops program is not on the PATH. Install it and provide a key';
+        return `the sops program is not on the PATH. ${adviseOnKey('Install it and provide a key')}`;
     if (error.code === 'ETIMEDOUT')
         return `sops did not finish in ${TIMEOUT_SECONDS} seconds. Check its key service`;
-    return `sops cannot be run (${(0,_core_messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .messageOf */ .bD)(error)}). Check its installation`;
+    return `sops cannot be run (${(0,_core_messages_errors_js__WEBPACK_IMPORTED_MODULE_7__/* .messageOf */ .bD)(error)}). Check its installation`;
 }
 function withAgeKeysOnly(encrypted) {
     const refused = { failure: 'pull requests are decrypted only with age keys. Add an age recipient, or plan locally' };

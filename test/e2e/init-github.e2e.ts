@@ -1,111 +1,37 @@
 import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { generateKey } from '#workstation/init/access/workflow-key.js';
 import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
-import { command, tryCommand } from '../helpers/command.js';
+import { command } from '../helpers/command.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
-import { ACTION, GitHubAccount, TOKEN } from '../helpers/github-account.js';
+import { ACTION } from '../helpers/github-account.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
-import { Sshd } from '../helpers/sshd.js';
-import { TestUser } from '../helpers/test-user.js';
-import { KNOWN_HOSTS, UnreachableFleet } from '../helpers/unreachable-fleet.js';
-import { type Reply, unwrapped, Workstation } from '../helpers/workstation.js';
+import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
+import { type Reply, unwrapped } from '../helpers/workstation.js';
+import {
+  ENTER,
+  entry,
+  expectNoChange,
+  FIRST,
+  github,
+  hosts,
+  init,
+  inventory,
+  keysFile,
+  keysOn,
+  logsIn,
+  mergeAndPull,
+  OAUTH,
+  origin,
+  PLANS,
+  PUBLIC,
+  trustHosts,
+  user,
+  YES,
+} from './github-set-up.js';
 
-// The set-up that init does on a terminal, with the real gh and sshd, but without a cluster. A run of the access test
-// passes if ssh logs in with what GitHub has. init.e2e.ts runs the workflow itself.
-
-const hosts: { account: TestUser; sshd: Sshd }[] = [];
-let user: Workstation;
-let origin: UnreachableFleet;
-let github: GitHubAccount;
-
-const entry = (index: number): string => {
-  const { account, sshd } = hosts[index];
-  return `n${index + 1} ansible_host=${sshd.addresses[0]} ansible_port=${sshd.port} ansible_user=${account.name} github_runner_cluster_node_address=192.0.2.${index + 1}`;
-};
-const inventory = (): string => `[server]\n${entry(0)}\n[agent]\n${entry(1)}\n`;
-const keysFile = (index: number): string => join(hosts[index].account.home, '.ssh/authorized_keys');
-const keysOn = (index: number): Promise<string> => readFile(keysFile(index), 'utf8').catch(() => '');
-
-async function trustHosts(): Promise<void> {
-  const file = await user.write('../.ssh/known_hosts', hosts.map(({ sshd }) => sshd.knownHosts).join(''));
-  await command('ssh-keygen', ['-H', '-f', file]);
-}
-
-async function logsIn(
-  index: number,
-  key = github.secretsOn('main').get('FLEET_SSH_KEY'),
-  knownHosts = github.variables.get('FLEET_KNOWN_HOSTS'),
-): Promise<boolean> {
-  const { account, sshd } = hosts[index];
-  const cwd = origin.repository.dir;
-  await writeFile(join(cwd, 'key'), `${key}\n`, { mode: 0o600 });
-  await writeFile(join(cwd, 'known'), `${knownHosts}\n`);
-  const options = `-F none -i key -oIdentitiesOnly=yes -oBatchMode=yes -oUserKnownHostsFile=known -p ${sshd.port}`;
-  return (
-    (await tryCommand('ssh', [...options.split(' '), `${account.name}@${sshd.addresses[0]}`, 'true'], { cwd })).code ===
-    0
-  );
-}
-
-beforeAll(async () => {
-  for (const number of [1, 2, 3]) {
-    const account = await TestUser.create({ root: false });
-    hosts.push({ account, sshd: await Sshd.start({ users: [account], addresses: [`127.0.0.${number}`] }) });
-  }
-});
-afterAll(async () => {
-  for (const { account, sshd } of hosts) await sshd.close().then(() => account.remove());
-});
-beforeEach(async () => {
-  for (const { account, sshd } of hosts) {
-    await rm(join(account.home, '.ssh'), { recursive: true, force: true });
-    await account.enter('');
-    await sshd.resume();
-    await sshd.forget();
-  }
-  [user, origin] = [await Workstation.create(), await UnreachableFleet.create()];
-  await user.write('../.ssh/config', hosts.map(({ sshd }) => `IdentityFile ${sshd.privateKeyFile}\n`).join(''));
-  await trustHosts();
-  await user.commit({ 'hosts.ini': inventory() });
-  github = await GitHubAccount.serve(origin, user);
-  github.runJob = async ({ name }) => name === 'pull_request' || ((await logsIn(0)) && logsIn(1));
-  await user.logInToGitHub(TOKEN);
-});
-afterEach(async () => {
-  github.close();
-  await Promise.all([user.close(), origin.close()]);
-});
-
-const YES: Reply = ['Continue?', 'y'];
-/** Takes the suggested answer. */
-const ENTER: Reply = ['Continue?', '\r'];
-const OAUTH: readonly Reply[] = [
-  ['client ID', 'the-id\r'],
-  ['client secret', 'the-secret\r'],
-];
-const FIRST = `--no-observe --action ${ACTION}`;
-const PUBLIC = `${FIRST} --network public`;
-const PLANS = `${FIRST} --network terminal`;
-
-async function init(options: string, replies: readonly Reply[] = [YES], expected = 0): Promise<string> {
-  const { code, output } = await user.terminal(`init ${options}`.trim().split(' '), replies);
-  expect(code, output).toBe(expected);
-  return unwrapped(output);
-}
-
-async function mergeAndPull(): Promise<void> {
-  await github.merge();
-  await user.git('switch', 'main');
-  await user.git('pull');
-}
-
-async function expectNoChange(): Promise<void> {
-  expect(github.writes).toEqual([]);
-  expect(await hosts[0].sshd.connections()).toEqual([]);
-  expect(await user.git('status', '--porcelain', '--branch')).toBe('## main...origin/main');
-}
+// init.e2e.ts runs the workflow itself, and init-protection.e2e.ts has the protected branches.
 
 test('in a fork, one init sets up origin, a second changes nothing, and --remove ends the access', async () => {
   await user.git('remote', 'add', 'upstream', 'https://github.com/project/k3s-ansible.git');
@@ -282,186 +208,6 @@ test("init uses the organisation's secrets, and replaces the key once the job ha
   expect(await init('', [['Replace your', 'n'], ['Replace the repo', 'y'], YES])).toContain('pull/2');
   const newKey = secrets.get('FLEET_SSH_KEY');
   expect([github.secrets.size, await logsIn(0, oldKey), await logsIn(0, newKey)]).toEqual([0, false, true]);
-});
-
-describe('branch protection', () => {
-  const TAILSCALE = `${FIRST} --network tailscale`;
-  const REVIEWS = { required_pull_request_reviews: { required_approving_review_count: 1 } };
-  const workflowText = () => readFile(join(user.repository, WORKFLOW_PATH), 'utf8');
-  const openSecrets = () => [...github.secretsOn('fleet-role-init').keys()];
-
-  const changesEnvironment = (write: string) => /environments\/fleet(?!\/secrets)/.test(write);
-
-  /** Returns a list that gains each request after which another branch could read a secret. */
-  function watchForLeaks(): string[] {
-    const leaks: string[] = [];
-    github.onRequest = (line) => openSecrets().length > 0 && leaks.push(line);
-    return leaks;
-  }
-
-  test.each([
-    ['a classic rule', { classic: REVIEWS }],
-    ['a ruleset', { rules: ['deletion', 'pull_request'] }],
-  ])('with %s, only main ever gets the secrets, and the access is tested there', async (_, protection) => {
-    Object.assign(github.protection, protection);
-    const leaks = watchForLeaks();
-    const output = await init(TAILSCALE, [ENTER, ...OAUTH]);
-    expect(output).toMatch(/create the environment fleet.*The plan passed.*the merge tests the access.*Merge https/);
-    expect(await workflowText()).toContain('    environment: {name: fleet, deployment: false}\n');
-    expect([leaks, [...github.secretsOn('main').keys()]]).toEqual([
-      [],
-      ['FLEET_SSH_KEY', 'TS_OAUTH_CLIENT_ID', 'TS_OAUTH_SECRET'],
-    ]);
-    await mergeAndPull();
-    const earlier = github.writes.length;
-    github.role = 'write';
-    expect(await init('', [ENTER])).toContain('The access test passed on main');
-    expect(github.writes.slice(earlier)).toEqual(['POST actions/workflows/fleet-role.yml/dispatches']);
-  });
-
-  test.each([
-    ['no protection', {}, 'admin'],
-    ['a classic rule that lets writers push', { classic: { allow_force_pushes: { enabled: false } } }, 'admin'],
-    ['a ruleset that lets writers push', { rules: ['non_fast_forward'] }, 'write'],
-    ['a rule that the Free plan ignores', { classic: REVIEWS, isUnavailable: true }, 'admin'],
-  ])('with %s, the repository has the key', async (_, protection, role) => {
-    Object.assign(github.protection, protection);
-    github.role = role;
-    expect(await init(PUBLIC)).toMatch(/anyone with write access.*The access test passed/);
-    expect([openSecrets(), github.protection.environments.size]).toEqual([['FLEET_SSH_KEY'], 0]);
-    expect(await workflowText()).not.toContain('environment');
-  });
-
-  test('a writer stores nothing until an administrator has done what init says', async () => {
-    github.protection.classic = REVIEWS;
-    github.role = 'write';
-    expect(await init(PUBLIC, [], 1)).toMatch(/only an administrator.*create the environment fleet and restrict it/);
-    await expectNoChange();
-    github.protection.addEnvironment('fleet', ['main']);
-    await init(PUBLIC);
-    expect([openSecrets(), await logsIn(0)]).toEqual([[], true]);
-    expect(github.writes.filter(changesEnvironment)).toEqual([]);
-  });
-
-  test('an environment that admits more than main is neither used nor changed', async () => {
-    const { protection } = github;
-    protection.rules = ['pull_request'];
-    const setUps = [
-      () => protection.addEnvironment('fleet'),
-      () => protection.addEnvironment('fleet', ['main', 'release-*']),
-      () => protection.addEnvironment('fleet', ['main']).patterns.push({ name: 'main', type: 'tag' }),
-      () => protection.addEnvironment('fleet', []).secrets.set('OTHER', 'value'),
-      () =>
-        Object.assign(protection.addEnvironment('fleet', []).policy, {
-          protected_branches: true,
-          custom_branch_policies: false,
-        }),
-    ];
-    for (const setUp of setUps) {
-      setUp();
-      expect(await init(PUBLIC, [], 1)).toContain('The environment fleet is not restricted to main');
-    }
-    await expectNoChange();
-
-    // The environment appears while init waits for the answer.
-    protection.environments.clear();
-    const answer = async () => protection.addEnvironment('fleet') && 'y';
-    expect(await init(PUBLIC, [['Continue?', answer]], 1)).toContain('is not restricted to main');
-    expect(github.writes).toEqual([]);
-  });
-
-  test('an owner who protects main later runs init once, and no key or password stays in the repository', async () => {
-    await init(`${TAILSCALE} -K`, [['sudo password', 'for-sudo\r'], YES, ...OAUTH]);
-    await mergeAndPull();
-    const job = (name) => `jobs: { one: { env: { VALUE: "\${{ secrets.${name} }}" } } }\n`;
-    await user.commit({
-      '.github/workflows/deploy.yml': job('TS_OAUTH_CLIENT_ID'),
-      '.github/workflows/recover.yml': job('FLEET_SSH_KEY'),
-    });
-    await user.git('push', '--quiet');
-    const oldKey = github.secrets.get('FLEET_SSH_KEY');
-    github.protection.rules = ['pull_request'];
-    await init('', [YES, ['sudo password', '\x03']], 1);
-    expect(await logsIn(0, github.secrets.get('FLEET_SSH_KEY'))).toBe(true);
-    const output = await init('', [YES, ['sudo password', 'for-sudo\r'], ...OAUTH]);
-    expect(output).toMatch(/add it in .github\/workflows\/recover.yml.*no key until the merge.*Merge https\S+pull\/2/);
-    expect([openSecrets(), await logsIn(0, oldKey), await logsIn(0)]).toEqual([['TS_OAUTH_CLIENT_ID'], false, true]);
-    expect(await user.git('diff', '--shortstat', 'main')).toBe('1 file changed, 2 insertions(+), 1 deletion(-)');
-
-    await user.git('switch', 'main');
-    await init('--remove');
-    expect([...github.secretsOn('main').keys()]).toEqual(['TS_OAUTH_CLIENT_ID']);
-  });
-
-  test("two inventories get an environment each, and the tailnet's login leaves the repository with the second", async () => {
-    await user.commit({ 'hosts.ini': `[server]\n${entry(0)}\n`, 'stage/hosts.ini': `[server]\n${entry(1)}\n` });
-    await user.git('push', '--quiet');
-    github.runJob = async () => true;
-    const setUpBoth = async (...replies) => {
-      for (const [index, path] of ['hosts.ini', 'stage/hosts.ini'].entries()) {
-        await init(`${TAILSCALE} -i ${path}`, [YES, ...replies[index]]);
-        await mergeAndPull();
-      }
-    };
-    await setUpBoth(OAUTH, []);
-    github.protection.rules = ['pull_request'];
-    await setUpBoth(OAUTH, OAUTH);
-    expect([openSecrets(), [...github.protection.environments.keys()]]).toEqual([[], ['fleet', 'fleet-stage-hosts']]);
-  });
-
-  test("the user's own workflow and key are used only once no other branch can read the key", async () => {
-    await user.commit({ [WORKFLOW_PATH]: readmeWorkflows()[0] });
-    await user.git('push', '--quiet');
-    github.secrets.set('FLEET_SSH_KEY', 'by hand');
-    github.protection.classic = REVIEWS;
-    const keep: Reply = ['Replace your', '\r'];
-    const [, line] = /Add "(.*?)" to each job/.exec(await init(PUBLIC, [keep], 1));
-    await user.write(WORKFLOW_PATH, (await workflowText()).replace('  hosts:\n', `$&    ${line}\n`));
-    expect(await init(PUBLIC, [keep, ['Replace the secret', '\r']], 1)).toContain(
-      'Every branch can read FLEET_SSH_KEY',
-    );
-    expect(github.writes).toEqual([]);
-    await init(PUBLIC, [keep, ['Replace the secret', 'y'], YES]);
-    expect([openSecrets(), await logsIn(0)]).toEqual([[], true]);
-  });
-
-  test.each(['from the start', 'later'])('if main is protected %s, init continues after each request', async (when) => {
-    if (when === 'later') {
-      await init(TAILSCALE, [YES, ...OAUTH]);
-      await mergeAndPull();
-    }
-    github.protection.rules = ['pull_request'];
-    const before = new Map(github.secrets);
-    // Without the repository's details, init offers only to write the files.
-    const seen = new Set(['GET /repos/octo/fleet']);
-    const leaks: string[] = [];
-    github.losesAnswer = (line) => {
-      for (const [name, value] of github.secretsOn('other')) if (before.get(name) !== value) leaks.push(line);
-      // The environment is read again after each request that changes it.
-      const stage = line.includes('environments') ? github.writes.filter(changesEnvironment).length : '';
-      return seen.size < seen.add(line + stage).size;
-    };
-    for (let code = 1; code !== 0;) {
-      const stored = github.protection.secretsOn('main');
-      const missing = OAUTH.filter((_, index) => !stored.has(['TS_OAUTH_CLIENT_ID', 'TS_OAUTH_SECRET'][index]));
-      const earlier = seen.size;
-      const result = await user.terminal(`init ${TAILSCALE}`.split(' '), [YES, ...missing]);
-      ({ code } = result);
-      expect(code === 0 || seen.size > earlier, result.output).toBe(true);
-    }
-    expect(leaks).toEqual([]);
-    expect(seen.size).toBeGreaterThan(20);
-    expect([openSecrets(), github.secretsOn('main').size, await logsIn(0), await logsIn(1)]).toEqual([
-      [],
-      3,
-      true,
-      true,
-    ]);
-    expect(github.writes.filter(changesEnvironment)).toEqual([
-      'PUT environments/fleet',
-      'POST environments/fleet/deployment-branch-policies',
-    ]);
-  });
 });
 
 test('a new key replaces the one from before a renaming, also on a host that sleeps through that', async () => {

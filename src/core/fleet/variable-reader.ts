@@ -18,12 +18,17 @@ export class VariableReader {
   readonly locked: VariableProblem[] = [];
   readonly #inventory: Inventory;
   readonly #fallback: SourceLocation;
+  readonly #dispensable: readonly string[];
 
-  /** `fallback` is the host's inventory entry, used for problems that have no location of their own. */
-  constructor(inventory: Inventory, host: string, fallback: SourceLocation) {
+  /**
+   * @param fallback the host's inventory entry, used for problems that have no location of their own.
+   * @param dispensable the variables that count as unset if this run cannot decrypt them.
+   */
+  constructor(inventory: Inventory, host: string, fallback: SourceLocation, dispensable: readonly string[] = []) {
     this.#inventory = inventory;
     this.host = host;
     this.#fallback = fallback;
+    this.#dispensable = dispensable;
   }
 
   /** The first of these variables that is set. Defaults to the first name. */
@@ -143,6 +148,7 @@ export class VariableReader {
   }
 
   #unresolved({ name, why, code, isLocked }: Resolved & { kind: 'unresolved' }): void {
+    if (isLocked && this.#dispensable.includes(name)) return;
     const message =
       code === 'unresolved-template'
         ? `${name} of ${this.host} is a template that ${why}.${isLocked ? '' : ' Replace it with a literal value.'}`

@@ -93,6 +93,14 @@ export const ENDPOINT_VARIABLES = [
   'k3s_control_node_address',
 ];
 
+/** The variables that say where nodes reach each other. No role depends on them. */
+export const ADDRESS_VARIABLES = [
+  ...['node_address', 'tailnet_domain', 'server_url', 'tls_sans', 'api_port'].map((short) => PREFIX + short),
+  ...ENDPOINT_VARIABLES,
+  'ansible_host',
+  'api_port',
+];
+
 /** Other collections' variables for k3s flags, which may select the datastore. */
 export const FLAG_VARIABLES = ['extra_server_args', 'extra_server_init_args', 'server_config_yaml', 'k3s_server'];
 

@@ -1,7 +1,7 @@
 import { Vault } from 'ansible-vault';
 import { isMap } from 'yaml';
 import { memoizeByValue } from '#core/cache/memoize.js';
-import { option } from '#core/messages/option-names.js';
+import { adviseOnVaultPassword, option } from '#core/messages/option-names.js';
 import type { Problem } from '#core/messages/problem.js';
 import { credentialIn, credentialsIn } from './credentials.js';
 import { addVariables } from './inventory-files.js';
@@ -146,7 +146,7 @@ export class CommitReader {
     const problem = this.read(path, (written, budget) => {
       const isLocked = isEncrypted(written);
       if (isLocked && this.#password === null) {
-        const why = `is encrypted with Ansible Vault and was not read. Set the ${option('vault-password')}`;
+        const why = `is encrypted with Ansible Vault and was not read. ${adviseOnVaultPassword()}`;
         this.locked.set(path, { file: path, text: written, why, names: null });
         return;
       }
@@ -202,7 +202,7 @@ export class CommitReader {
   #open(envelope: string): string {
     if (this.#password === null) {
       const message = ownWords(
-        `is encrypted with Ansible Vault. Set the ${option('vault-password')}, or store the value unencrypted`,
+        `is encrypted with Ansible Vault. ${adviseOnVaultPassword()}, or store the value unencrypted`,
       );
       throw new InventoryParseError('vault-locked', message, null);
     }

@@ -4,7 +4,7 @@
 // Reports are public, so it tracks whether a secret went into the result. For example, if `vault_ip` is encrypted, then
 // `ansible_host: "{{ vault_ip }}"` is confidential too, and its text is recorded in `confidential` for reports to hide.
 
-import { option } from '#core/messages/option-names.js';
+import { adviseOnVaultPassword } from '#core/messages/option-names.js';
 import type { Problem, SourceLocation } from '#core/messages/problem.js';
 import { isCredentialName } from '#core/text/secret-names.js';
 import { type CommitReader, isEncrypted, type LockedFile } from './commit-reader.js';
@@ -277,8 +277,8 @@ export class Inventory {
     const why = error.wording.text(() => this.#sensitivities.size > 0);
     const [lockedFile] = error instanceof Missing ? this.locked : [];
     if (lockedFile === undefined) return { why, code, isLocked: false };
-    const hint = `(it may be in ${lockedFile}, which requires the ${option('vault-password')})`;
-    return { why: `${why} ${hint}`, code, isLocked: true };
+    const hint = `may be in ${lockedFile}, which is encrypted. ${adviseOnVaultPassword()}`;
+    return { why: `${why}. It ${hint}`, code, isLocked: true };
   }
 
   #keepConfidential(variable: string, value: Value): void {

@@ -190,6 +190,15 @@ export function optionToChange(name: OptionName): string {
   return currentWorkflow() === null ? bareOption(name) : `\`${name}\` ${IN_WORKFLOW_FILE}`;
 }
 
+/**
+ * A secret that is added to a workflow by hand is usually readable on every branch, so the advice there is init, which
+ * knows where each job's secrets belong. It ends without a full stop.
+ */
+export function adviseOnVaultPassword(): string {
+  if (currentWorkflow() === null) return `Set the ${option('vault-password')}`;
+  return `To give the workflow the password, run ${commandFor('init', '-J')}`;
+}
+
 /** How the user runs fleet-role with these arguments: as a quoted command, or with the workflow's form. */
 export function commandFor(...args: readonly [command: string, ...rest: string[]]): string {
   const words = ['fleet-role', ...args];

@@ -28,7 +28,7 @@ export class FleetReader {
   /** The decrypted values of everything that has been read. */
   readonly confidential: Confidential;
   readonly #repository: Repository;
-  readonly #settings: Settings;
+  readonly #settings: Settings & FindInputs;
   readonly #mask: (secret: string) => void;
   readonly #sops: SopsDecrypter | undefined;
   readonly #earlierCommits = new Map<string, Promise<FleetAtCommit>>();
@@ -38,7 +38,7 @@ export class FleetReader {
 
   constructor(
     repository: Repository,
-    settings: Settings,
+    settings: Settings & FindInputs,
     mask: (secret: string) => void,
     sops: SopsDecrypter | undefined,
     audience: Audience,

@@ -9,6 +9,7 @@ import type { MovedBase, TestMerge } from '#core/fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '#core/fleet/diff/removals.js';
 import { type EditedCommits, findUnreadFileOfBase, withUnreadFileProblems } from '#core/fleet/diff/unread-edits.js';
 import type { Cluster, Fleet, Host } from '#core/fleet/fleet.js';
+import type { FindInputs } from '#core/fleet/read-fleet.js';
 import { findRemovedName } from '#core/fleet/topology/removed-variables.js';
 import type { Inventory } from '#core/inventory/inventory.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
@@ -55,7 +56,7 @@ export interface Fleets extends Pick<Commits, 'newerCommits'> {
 export async function readFleets(
   repository: Repository,
   { requested, files, ignoredInventory, base, newerCommits }: Commits,
-  settings: Settings,
+  settings: Settings & FindInputs,
   mask: (secret: string) => void,
   sops?: SopsDecrypter,
   audience: Audience = 'others',

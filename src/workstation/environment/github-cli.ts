@@ -10,6 +10,10 @@ import type { Checkout } from '#workstation/inventory-editor/checkout.js';
 const TIMEOUT_SECONDS = 60;
 const NOT_LOGGED_IN = 4;
 
+/** The rules that every writer can meet alone, with an ordinary push. Any other counts as protection, also a new one. */
+const LETS_WRITERS_PUSH =
+  /^(?:creation|deletion|non_fast_forward|required_(?:linear_history|signatures)|copilot_code_review|max_file_\w+|\w+_pattern)$/;
+
 interface Details {
   readonly full_name: string;
   readonly private: boolean;
@@ -74,8 +78,13 @@ export class GitHubRepository {
     await gh(this.server, ['secret', 'set', name, '--repo', `${this.server}/${this.name}`, ...scope], value);
   }
 
-  /** Whether a ruleset or a classic rule keeps writers from pushing to the branch without a pull request. */
-  async requiresPullRequests(branch: string): Promise<boolean> {
+  /** GitHub's own servers are github.com and, for an enterprise with data residency, those under ghe.com. */
+  get isEnterpriseServer(): boolean {
+    return this.server !== 'github.com' && !this.server.endsWith('.ghe.com');
+  }
+
+  /** Whether a ruleset or a classic rule may keep a writer from pushing to the branch. */
+  async isProtected(branch: string): Promise<boolean> {
     type Branch = { readonly protected: boolean; readonly protection?: { readonly enabled?: boolean } };
     const path = `branches/${encodeURIComponent(branch)}`;
     const details = await this.find<Branch>(path);
@@ -87,10 +96,8 @@ export class GitHubRepository {
     });
     // A private repository on the Free plan may still list the protection that it had as a public one.
     if (rules === 'ignored') return false;
-    if (rules?.some(({ type }) => type === 'pull_request')) return true;
-    const classic = await this.find<object>(`${path}/protection`, [403, 404]);
-    // Only an administrator can read a classic rule. For anyone else, it may require pull requests.
-    return classic === null ? details.protection?.enabled !== false : 'required_pull_request_reviews' in classic;
+    // Only an administrator can read what a classic rule demands, and a writer must get the same answer.
+    return details.protection?.enabled !== false || (rules ?? []).some(({ type }) => !LETS_WRITERS_PUSH.test(type));
   }
 
   /** Whether the commit of a `uses:` value is missing. An Enterprise Server may get it from github.com instead. */

@@ -89,7 +89,7 @@ async function planRemoval(session: InitSession, project: Project, github: GitHu
   const pulls = (github ? await listPullRequests(github) : []).filter(({ head }) => isInitBranch(head.ref, names));
   const isStored = (name: string): boolean => store !== null && store.pathsOf(name).length > 0;
   const isForeign = isStored(privateKey) && !isStored(publicKey);
-  const credentials = namesOf(listCredentials(project, names, settings)).filter(isStored);
+  const credentials = namesOf(listCredentials(project, names)).filter(isStored);
   const kept = credentials.filter((name) => isShared(project, names, name));
   const own = [privateKey, ...credentials, knownHosts, publicKey].filter((name) => !kept.includes(name));
   const toDelete = isForeign ? [] : own.filter(isStored);

@@ -10,9 +10,10 @@ import type { GitHubRepository } from '#workstation/environment/github-cli.js';
 import type { FileEdit } from '#workstation/inventory-editor/checkout.js';
 import { say, show } from '#workstation/terminal/print.js';
 import type { KeyOutcome } from './access/authorized-keys.js';
-import { environmentLine, listReadersOutside } from './access/environment.js';
-import { describeGrant, grantAccess, planGrant } from './access/grant-access.js';
+import { exposureDoubts } from './access/environment.js';
+import { checkLogins, describeGrant, grantAccess, planGrant } from './access/grant-access.js';
 import { reads, SecretStore } from './access/secret-store.js';
+import { askForVaultPassword } from './access/vault-password.js';
 import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './next-steps/common-steps.js';
 import { pinSteps } from './next-steps/pin-actions.js';
 import { listDoubts, mergeSteps } from './next-steps/workflow-steps.js';
@@ -25,25 +26,27 @@ import type { DraftedWorkflow } from './workflow/draft-workflow.js';
 
 /** @param paths the workflows, and the files with init's variables. */
 export async function setUp(
-  session: InitSession,
+  initial: InitSession,
   github: GitHubRepository,
-  workflow: DraftedWorkflow,
+  drafted: DraftedWorkflow,
   paths: readonly string[],
   edits: readonly FileEdit[],
 ): Promise<void> {
+  let [session, workflow] = [initial, drafted];
   const { checkout, settings, options, progress } = session;
   const { names, spec, text } = workflow;
 
   // 1. Find out what is missing, and ask.
   const proposal = await planProposal(github, workflow, paths, edits);
-  if (proposal !== null) rejectUnfinishedFiles(workflow, proposal);
   const store = new SecretStore(github, text, names);
   await progress.during(`Reading ${github.name}`, async () => {
-    if (/\b(?:secrets|vars)\./.test(text)) await store.load(workflow.isProtected ? store.environment : null);
+    if (workflow.isProtected || /\b(?:secrets|vars)\./.test(text))
+      await store.load(workflow.isProtected ? store.environment : null);
     if (workflow.isGenerated && (await github.lacksAction(spec.action)))
       throw new UserError(`GitHub does not have ${spec.action}. Push that commit, or name another with --action.`);
   });
   const grant = await planGrant(session, workflow, store);
+  if (proposal !== null) rejectUnfinishedFiles(workflow, proposal);
   const placeOf = (name: string): string =>
     store.environmentFor(name) === null
       ? `${github.name}, for use by anyone with write access`
@@ -56,12 +59,25 @@ export async function setUp(
   if (locksOutBase) intents.push(`leave the workflow on ${spec.branch} without a key until you merge`);
   if (canTest(workflow) && !isTestedByMerge(workflow, proposal)) intents.push(ACCESS_TEST);
   if (intents.length === 0) return say('Nothing is left to set up.');
-  const doubts = [...listDoubts(workflow, options, github.isPrivate), ...keyReaderDoubts(workflow, store)];
-  if (proposal !== null) doubts.push(...baseDoubts(session, github, proposal), ...proposal.commit.checks);
+  const findDoubts = (): readonly Step[] => [
+    ...listDoubts(workflow, options, github.isPrivate),
+    ...exposureDoubts(workflow, store),
+    ...(proposal === null ? [] : [...baseDoubts(session, github, proposal), ...proposal.commit.checks]),
+  ];
+  // Most doubts are about the logins, so they wait until the Vault password has shown those.
+  const asksFirst = grant.awaitsVaultPassword && !settings.dryRun;
+  const doubts = asksFirst ? [] : findDoubts();
   show([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
   if (settings.dryRun) return;
   const question = 'Continue? --dry-run shows the files, and --remove revokes the access.';
   await requireConfirmation(session, question, doubts.length === 0, 'changed');
+  if (asksFirst) {
+    ({ session, workflow } = await askForVaultPassword(session, workflow));
+    const remaining = findDoubts();
+    show(stepBlocks(remaining));
+    if (remaining.length > 0) await requireConfirmation(session, 'Continue?', false, 'changed');
+  }
+  await checkLogins(session, workflow, store, grant);
 
   // 2. Write the files first, because the next init reads the user's choices from them.
   if (proposal !== null) switchToHead(checkout, proposal);
@@ -112,13 +128,6 @@ function rejectUnfinishedFiles({ project }: DraftedWorkflow, { commit, startsUpd
 
 function rejectSecrets({ refusal }: Commit): void {
   if (refusal !== null) throw new UserError(`${refusal}\nNothing was changed. Correct that, and run this again.`);
-}
-
-/** The user may have a further workflow with the key, such as one for a recovery. */
-function keyReaderDoubts({ project, names, isProtected }: DraftedWorkflow, store: SecretStore): readonly Step[] {
-  const readers = isProtected ? listReadersOutside(project, store, names.keys.privateKey) : [];
-  if (readers.length === 0) return [];
-  return [[`Only a job with this line gets the SSH key, so add it in ${formatList(readers)}:`, environmentLine(store)]];
 }
 
 /** An init that could not ask GitHub, as with --yes, may have written a former default branch into the workflow. */

@@ -17,6 +17,9 @@ import type { Checkout } from './checkout.js';
 import { ignoredVariables, readIgnoredFiles } from './ignored-files.js';
 import { type SopsUse, sopsUse } from './sops-use.js';
 
+/** What a pull request's plan cannot tell without a key. `roles` includes which hosts the cluster has. */
+export type Hidden = 'roles' | 'addresses' | 'nothing';
+
 /** A working tree with a valid inventory. */
 export interface Project {
   readonly checkout: Checkout;
@@ -28,8 +31,8 @@ export interface Project {
   readonly source: InventorySource;
   readonly inventory: Inventory;
   readonly fleet: Fleet;
-  /** Whether roles or addresses are encrypted with Vault, so that even an offline plan needs the password. */
-  readonly needsVault: boolean;
+  /** It is `nothing` for a key that this workstation lacks too. */
+  readonly hiddenBy: Readonly<Record<'vault' | 'sops', Hidden>>;
   readonly sops: SopsUse;
   /** The files that Ansible reads for this inventory, but that git ignores. */
   readonly ignored: readonly string[];
@@ -51,10 +54,11 @@ export async function readProject(
   const source = merged ?? named;
 
   // Reading again without a key shows whether the roles and addresses depend on it.
-  const withoutVault =
-    inputs.vaultPassword === null ? reading : await readFleet(files, { ...inputs, vaultPassword: null }, null);
-  const withoutSops = usedSops ? await readFleet(files, { ...inputs, sops: undefined }, null) : reading;
-  const hasOtherTopology = (other: ReadFleet): boolean => topologyOf(other.fleet) !== topologyOf(fleet);
+  const readWithout = (key: Partial<FindInputs>): Promise<ReadFleet> =>
+    readFleet(files, { ...inputs, isKeylessByDesign: true, ...key }, null);
+  const withoutVault = inputs.vaultPassword === null ? reading : await readWithout({ vaultPassword: null });
+  const withoutSops = usedSops ? await readWithout({ sops: undefined }) : reading;
+  const hiddenBy = { vault: findHidden(fleet, withoutVault.fleet), sops: findHidden(fleet, withoutSops.fleet) };
 
   // An ignored ansible.cfg matters only if it merges several sources. Otherwise a workflow can name the inventory.
   const ignoredConfigs =
@@ -66,10 +70,17 @@ export async function readProject(
     source,
     inventory,
     fleet,
-    needsVault: hasOtherTopology(withoutVault),
-    sops: sopsUse(reading, withoutSops, hasOtherTopology(withoutSops)),
+    hiddenBy,
+    sops: sopsUse(reading, withoutSops),
     ignored: [...ignoredConfigs, ...ignoredVariables(files, source, playbookDirOf(inputs), ignored)],
   };
+}
+
+function findHidden(whole: Fleet, keyless: Fleet): Hidden {
+  const rolesOf = ({ clusters }: Fleet): string =>
+    JSON.stringify(clusters.map(({ valid, hosts }) => [valid, hosts.map(({ name, role }) => [name, role]).sort()]));
+  if (rolesOf(keyless) !== rolesOf(whole)) return 'roles';
+  return topologyOf(keyless) === topologyOf(whole) ? 'nothing' : 'addresses';
 }
 
 /** Reads the fleet, and notes whether that took a SOPS file. */

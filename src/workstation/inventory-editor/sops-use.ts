@@ -5,8 +5,6 @@ import type { LockedFile } from '#core/inventory/commit-reader.js';
 
 /** What a workflow needs SOPS for. */
 export interface SopsUse {
-  /** Roles or addresses are encrypted, so even an offline plan needs the key. */
-  readonly plans: boolean;
   /** A run that logs in reads an encrypted value. */
   readonly connects: boolean;
   /** This workstation cannot decrypt all of the files. */
@@ -15,11 +13,8 @@ export interface SopsUse {
   readonly files: readonly LockedFile[];
 }
 
-/**
- * Compares the inventory as this workstation reads it (`local`) with what a runner without sops would read (`keyless`).
- * @param plans whether their roles or addresses differ.
- */
-export function sopsUse(local: ReadFleet, keyless: ReadFleet, plans: boolean): SopsUse {
+/** Compares the inventory as this workstation reads it (`local`) with what a runner without sops would read. */
+export function sopsUse(local: ReadFleet, keyless: ReadFleet): SopsUse {
   const hosts = allHosts(local.fleet);
   const lockedIn = ({ inventory }: ReadFleet): readonly LockedFile[] => {
     const locked = new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []));
@@ -29,10 +24,9 @@ export function sopsUse(local: ReadFleet, keyless: ReadFleet, plans: boolean): S
   const files = lockedIn(keyless);
   // A template can pass on a variable of any name, which only the comparison shows.
   const connects =
-    plans ||
     files.some(({ names }) => names?.some(isReadVariable)) ||
     (files.length > 0 && settingsOf(local) !== settingsOf(keyless));
-  return { plans, connects, isLocked: lockedIn(local).length > 0, files };
+  return { connects, isLocked: lockedIn(local).length > 0, files };
 }
 
 function settingsOf(reading: ReadFleet): string {

@@ -17,7 +17,7 @@ export function runSetUp(session: Session, options = ''): Promise<string> {
       name: 'octo/fleet',
       defaultBranch: 'main',
       isPrivate: true,
-      requiresPullRequests: async () => false,
+      isProtected: async () => false,
       list: async () => [],
       send: async () => ({ html_url: 'https://github.com/octo/fleet/pull/1' }),
       setSecret: async () => {},

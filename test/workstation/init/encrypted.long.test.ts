@@ -31,10 +31,16 @@ test.each([
   ['ansible_host: 192.0.2.1', '', true, true],
   ['api_endpoint: 192.0.2.9', '', true, true],
   ['token: abc', '', false, false],
-])('with %s under SOPS and %j, hosts needs the key: %s, and plan: %s', async (secret, plain, connects, plans) => {
-  const files = { 'host_vars/n2.sops.yml': encrypted(secret.split(':')[0]), 'host_vars/n2.yml': plain };
-  expect((await projectOf(files, secret)).sops).toMatchObject({ connects, plans });
-});
+])(
+  'with %s under SOPS and %j, hosts needs the key: %s, and it hides addresses: %s',
+  async (secret, plain, connects, hides) => {
+    const files = { 'host_vars/n2.sops.yml': encrypted(secret.split(':')[0]), 'host_vars/n2.yml': plain };
+    expect(await projectOf(files, secret)).toMatchObject({
+      sops: { connects },
+      hiddenBy: { sops: hides ? 'addresses' : 'nothing' },
+    });
+  },
+);
 
 test.each([
   [[B], 'FLEET_SOPS_AGE_KEY', `needs the age key for ${B}:`],

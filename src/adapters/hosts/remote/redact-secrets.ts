@@ -193,15 +193,18 @@ function maskUrlCredentials(text: string): string {
 // --- Secrets that are recognised by the label in front of them
 
 const SECRET_WORD = '(?:token|password|secret|key)';
-/** "=" or ":", after an optional closing quote. That quote is `\"` if the log line is itself a quoted string. */
-const ASSIGNMENT = /\\?"?(?:=|: ?)/.source;
+/**
+ * "=" or ":", after an optional closing quote. That quote is `\"` if the log line is itself a quoted string. TOML has
+ * spaces around "=", and several if the file aligns its values.
+ */
+const ASSIGNMENT = /\\?["']?(?: {1,40}= {1,40}|=|: ?)/.source;
 /**
  * Looks back from the space after a word, and requires that word to be an option, such as `--agent-token`. Looking back
  * is linear, whereas a pattern that began with the dashes would scan a long row of them again from each one.
  */
 const WAS_AN_OPTION = /(?<=--[\w-]* )/.source;
 const SECRET_LABEL = anyOf(
-  // `K3S_TOKEN=`, `token: ` or `"token":`
+  // `K3S_TOKEN=`, `token: `, `'token': ` or `token = `
   `${SECRET_WORD}${ASSIGNMENT}`,
   // `--agent-token `, but not the word "token " in a sentence.
   `${SECRET_WORD} ${WAS_AN_OPTION}`,

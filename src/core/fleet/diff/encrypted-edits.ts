@@ -1,11 +1,13 @@
 import type { Inventory } from '#core/inventory/inventory.js';
+import { commandFor } from '#core/messages/option-names.js';
 import type { Warning } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
+import { ADDRESS_VARIABLES } from '../variables.js';
 import type { Edit } from './edit.js';
 
 /**
- * Warns once if the edit changes an encrypted file that applies to a host and that this run cannot decrypt. A file that
- * only moves, and applies to the same hosts, causes no warning. `changed` lists the files that differ.
+ * Warns once if the edit changes a host's encrypted file or address, and this run cannot decrypt it. A file that only
+ * moves, and applies to the same hosts, causes no warning. `changed` lists the files that differ.
  */
 export function encryptedEdits(
   { after, kept, baseInventory, inventory }: Edit,
@@ -13,17 +15,21 @@ export function encryptedEdits(
 ): readonly Warning[] {
   const previous = new Map(kept.map(({ old, host }) => [host.name, old.name]));
   const edited = new Set(changed);
-  const contentsOf = (source: Inventory, host: string): readonly string[] =>
-    source.lockedFilesOf(host).map(({ text }) => text);
   const files = after.hosts.flatMap(({ name }) => {
-    const oldName = previous.get(name) ?? name;
-    const [from, to] = [contentsOf(baseInventory, oldName), contentsOf(inventory, name)];
-    if (from.length === to.length && from.every((text, index) => text === to[index])) return [];
-    return [...inventory.lockedFilesOf(name), ...baseInventory.lockedFilesOf(oldName)]
-      .map(({ file }) => file)
-      .filter((file) => edited.has(file));
+    const [from, to] = [listLocked(baseInventory, previous.get(name) ?? name), listLocked(inventory, name)];
+    if (from.length === to.length && from.every(({ text }, index) => text === to[index]?.text)) return [];
+    return [...to, ...from].map(({ file }) => file).filter((file) => edited.has(file));
   });
   if (files[0] === undefined) return [];
-  const message = `This edit changes ${listNames([...new Set(files)])}, which could not be decrypted, so it may change roles or addresses that this plan does not show. Plan again with the Vault password or SOPS key.`;
+  const message = `This edit changes ${listNames([...new Set(files)])}, which could not be decrypted, so it may change roles or addresses that this plan does not show. To see them, run ${commandFor('plan')} with the Vault password or SOPS key.`;
   return [{ code: 'encrypted-edit', message, file: files[0], line: null, hosts: [] }];
+}
+
+/** The ciphertexts that this run cannot decrypt: the host's files, and its addresses that are inline Vault values. */
+function listLocked(inventory: Inventory, host: string): readonly { readonly file: string; readonly text: string }[] {
+  const inline = ADDRESS_VARIABLES.flatMap((name) => {
+    const origin = inventory.resolve(host, name)?.kind === 'unresolved' ? inventory.inlineVaultOf(host, name) : null;
+    return origin?.file ? { file: origin.file, text: JSON.stringify(origin.written) } : [];
+  });
+  return [...inventory.lockedFilesOf(host), ...inline];
 }

@@ -5,7 +5,7 @@
 
 import { type CommitFiles, inventoryAt } from '#core/inventory/paths.js';
 import { variablesFolderOf } from '#core/inventory/variables-files.js';
-import { bareOptionValue, option, optionNoun } from '#core/messages/option-names.js';
+import { adviseOnVaultPassword, bareOptionValue, option, optionNoun } from '#core/messages/option-names.js';
 import type { Problem } from '#core/messages/problem.js';
 import type { Cluster, Fleet } from '../fleet.js';
 import { readInventory } from '../inventory-search/candidates.js';
@@ -93,8 +93,7 @@ function describeSuspect(suspect: Suspect, head: Side, inputs: FindInputs): Prob
 
 /** Why the file is not read, and how to have it read. */
 function explain({ file, item, kind }: Suspect, { inventory }: Side, inputs: FindInputs): string {
-  if (kind === 'locked')
-    return `which is encrypted. Set the ${option('vault-password')}, or keep the variable unencrypted.`;
+  if (kind === 'locked') return `which is encrypted. ${adviseOnVaultPassword()}, or keep the variable unencrypted.`;
   if (kind === 'link') return 'which is a symbolic link or a submodule. Replace it with a regular file or directory.';
   if (kind === 'absent') return 'which ansible.cfg names and this commit lacks. Commit that file in this repository.';
   const unread = 'which fleet-role does not read.';

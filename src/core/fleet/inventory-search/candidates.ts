@@ -8,15 +8,14 @@ import { mayBeInventory } from '#core/inventory/search-rounds.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
 import { filesToRead, variablesFolders } from '#core/inventory/variables-files.js';
 import { withHiddenFileProblems } from '../diff/hidden-variables.js';
-import type { GroupInputs } from '../discovery/find-clusters.js';
 import { isK3sName } from '../discovery/group-names.js';
 import type { Cluster } from '../fleet.js';
-import { declareClusters } from '../topology/clusters.js';
+import { type ClusterInputs, declareClusters } from '../topology/clusters.js';
 import { readAsAnyVersion } from './ini-files.js';
 import { unreadFiles } from './unread-files.js';
 
 /** The inputs that decide how an inventory is read. */
-export interface ReadInputs extends GroupInputs {
+export interface ReadInputs extends ClusterInputs {
   /** Null or absent: detected above the inventory. */
   readonly playbookDir?: string | null;
   readonly vaultPassword: string | null;

@@ -1,7 +1,7 @@
 // The errors for a commit in which no single inventory with a k3s cluster can be selected.
 
 import { quoteExportCommand } from '#core/inventory/exports.js';
-import { bareOptionValue, option, optionNoun } from '#core/messages/option-names.js';
+import { adviseOnVaultPassword, bareOptionValue, option, optionNoun } from '#core/messages/option-names.js';
 import type { Problem } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
 import { likelyCollectionGroups } from '../discovery/collection-groups.js';
@@ -64,9 +64,6 @@ export function noClusterProblem(path: string, candidate: Candidate | null): Not
   }
   const message = `No server group with hosts was found in ${path}. Groups and host counts: ${shown}. Set the ${option('server-groups', 'agent-groups')}, or set k3s_control_node: true on each server.`;
   const locked = [...(candidate?.inventory.locked ?? [])].join(', ');
-  const hint =
-    locked === ''
-      ? ''
-      : ` The roles may be in ${locked}, which cannot be read without the ${option('vault-password')}.`;
+  const hint = locked === '' ? '' : ` The roles may be in ${locked}, which is encrypted. ${adviseOnVaultPassword()}.`;
   return { code: 'no-cluster', message: message + hint, namesFile: true, file: path };
 }

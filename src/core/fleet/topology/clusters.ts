@@ -26,8 +26,17 @@ interface DeclaredClusters {
 /** Bounds the size of a plan and the number of SSH connections. */
 const MAX_HOSTS = 1000;
 
+export interface ClusterInputs extends GroupInputs {
+  /**
+   * The reading is for a pull request's offline plan, whose job gets no key that every writer must not have. Encrypted
+   * addresses then count as unset, and only an edit of something encrypted causes a warning.
+   */
+  readonly isKeylessByDesign?: boolean;
+}
+
 /** Builds an inventory's clusters. A missing or empty group is a problem, never a request to remove all hosts. */
-export function declareClusters(inventory: Inventory, inputs: GroupInputs): DeclaredClusters {
+export function declareClusters(inventory: Inventory, inputs: ClusterInputs): DeclaredClusters {
+  const { isKeylessByDesign = false } = inputs;
   const found = findClusters(inventory, inputs);
   const encrypted = mergeByLocation(encryptedRoleProblems(inventory));
   if (found.length === 0 && encrypted.length > 0) {
@@ -36,12 +45,12 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
   const declared = found.map((cluster): ClusterWithHosts => {
     const members = cluster.members.length > MAX_HOSTS ? [] : cluster.members;
     const tool = recogniseTool(inventory, members);
-    const hosts = members.map((member) => declareHost(inventory, member, tool));
+    const hosts = members.map((member) => declareHost(inventory, member, tool, isKeylessByDesign));
     return { cluster, hosts: withAgentServers(inventory, hosts) };
   });
   const shared = sharedHostProblems(declared);
   const findings: InventoryFindings = { encrypted, shared, all: inputs.clusterGroups.length > 0 ? [] : found };
-  const clusters = declared.map((each) => buildCluster(inventory, each, findings));
+  const clusters = declared.map((each) => buildCluster(inventory, each, findings, isKeylessByDesign));
   return { clusters, isCertain: found.some(({ isCertain }) => isCertain) };
 }
 
@@ -59,6 +68,7 @@ function buildCluster(
   inventory: Inventory,
   { cluster, hosts }: ClusterWithHosts,
   findings: InventoryFindings,
+  isKeylessByDesign: boolean,
 ): Cluster {
   const variableProblems = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
   // A misplaced entry that cannot affect this cluster is only a warning.
@@ -81,7 +91,9 @@ function buildCluster(
     ...typoProblems(inventory, hosts),
     ...(findings.shared.get(cluster.name) ?? []),
   ]);
-  const locked = encryptedFileWarnings(inventory, hosts);
+  const locked = isKeylessByDesign
+    ? []
+    : [...encryptedFileWarnings(inventory, hosts), ...encryptedConnectionWarnings(inventory, hosts)];
   const sharedAddress = result.valid ? findSharedAddress(inventory, hosts) : undefined;
   const doubts: Warning[] = [];
   if (result.valid) {
@@ -99,7 +111,6 @@ function buildCluster(
     ...doubts,
     ...unrelated,
     ...locked,
-    ...encryptedConnectionWarnings(inventory, hosts),
   ];
   return { ...result, sharedAddress, warnings };
 }

@@ -12,7 +12,15 @@ import { parseJoinUrl } from '../join-urls.js';
 import { COMPOSE_FILES } from '../tools/collection-override.js';
 import { readToken } from '../tools/token.js';
 import { VariableReader } from '../variable-reader.js';
-import { ENDPOINT_VARIABLES, isKnownVariable, LOST_HOSTS, PREVIOUS_NAME, ROLE_SOURCE, sourceOf } from '../variables.js';
+import {
+  ADDRESS_VARIABLES,
+  ENDPOINT_VARIABLES,
+  isKnownVariable,
+  LOST_HOSTS,
+  PREVIOUS_NAME,
+  ROLE_SOURCE,
+  sourceOf,
+} from '../variables.js';
 import { readConnection } from './connection.js';
 import {
   findExternalDatabase,
@@ -103,9 +111,14 @@ type HostProperties = Pick<
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 
 /** Problems are reported in the order in which the variables are read here. */
-export function declareHost(inventory: Inventory, member: Member, tool: ToolName): DeclaredHost {
+export function declareHost(
+  inventory: Inventory,
+  member: Member,
+  tool: ToolName,
+  isKeylessByDesign: boolean,
+): DeclaredHost {
   const { name, location } = member;
-  const reader = new VariableReader(inventory, name, location);
+  const reader = new VariableReader(inventory, name, location, isKeylessByDesign ? ADDRESS_VARIABLES : []);
   const connectionReader = new VariableReader(inventory, name, location);
   const lenientReader = new VariableReader(inventory, name, location);
   const isGroupsLayout = member.role !== null;

@@ -1,4 +1,4 @@
-import { option, optionValue } from '#core/messages/option-names.js';
+import { adviseOnVaultPassword, optionValue } from '#core/messages/option-names.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import { APPLY, quoteCommands, remedyOf } from '#core/operations/remedy.js';
 import type { Facts } from '#core/state/facts.js';
@@ -27,7 +27,7 @@ function checkUnreadRoles(facts: Facts, changing: readonly HostFacts[]): readonl
     return hasOtherRole && entry.before?.role === desiredRole && !deferred.includes(name);
   });
   if (!file || commits.length > 0 || hosts.length === 0) return null;
-  const message = `No edit explains why ${formatList(namesOf(hosts))} would change role. The present roles may be in ${file}, which is encrypted. Set the ${option('vault-password')}.`;
+  const message = `No edit explains why ${formatList(namesOf(hosts))} would change role. The present roles may be in ${file}, which is encrypted. ${adviseOnVaultPassword()}.`;
   return [{ code: 'unknown-state', message, hosts: namesOf(facts.hosts) }];
 }
 

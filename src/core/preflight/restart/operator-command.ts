@@ -3,7 +3,7 @@ import type { AnsibleRun } from '#core/fleet/tools/ansible-run.js';
 import { adviseSettingToken, inlineTokenFault, writesToken } from '#core/fleet/tools/token.js';
 import { ONE_AT_A_TIME, TOOLS, toolOf } from '#core/fleet/tools/tools.js';
 import { manualLink } from '#core/messages/manual.js';
-import { commandFor, option } from '#core/messages/option-names.js';
+import { adviseOnVaultPassword, commandFor } from '#core/messages/option-names.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -84,7 +84,7 @@ function checkMissingToken(command: AnsibleRun, hosts: readonly Host[]): readonl
   // The token of these hosts may be in an encrypted file that could not be read.
   const locked = affected('locked');
   if (locked.length > 0) {
-    const fix = `Set the ${option('vault-password')} to check the encrypted files too.`;
+    const fix = `It may be in an encrypted file. ${adviseOnVaultPassword()}.`;
     results.push(result('warning', locked, describe(locked, ' in the readable files'), fix));
   }
   return results;

@@ -25,9 +25,8 @@ export async function checkSource(context: CommandContext): Promise<void> {
   const { settings, io } = context;
   if (io.env.GITHUB_EVENT_NAME) return;
   await checkUncommittedEdits(context);
-  // A confirmation prompt shows the warning below the plan instead.
-  const willPrompt = io.confirm !== undefined && !settings.dryRun;
-  if (willPrompt) return;
+  // A dry run records nothing, and a confirmation prompt shows the warning below the plan instead.
+  if (settings.dryRun || io.confirm !== undefined) return;
   const warning = await describeRiskOfRecording(context);
   if (warning !== null) io.logger.warning(warning);
 }

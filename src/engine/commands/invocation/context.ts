@@ -46,7 +46,15 @@ export async function createContext(
   // Advice is worded as it is built, so the lack of a workflow that applies has to be known before the inventory is read.
   const plansMerge = commits.base.pullRequest !== undefined || 'isMergeQueue' in event.base;
   if (plansMerge && (await findMergeEffect(commits.files, settings.inventory)) === 'none') markAsOnlyPlanning();
-  const fleets = await readFleets(repository, commits, settings, io.mask, sops, audienceOf(io));
+  const isKeylessByDesign = isPullRequest(io) && !event.contactsHosts;
+  const fleets = await readFleets(
+    repository,
+    commits,
+    { ...settings, isKeylessByDesign },
+    io.mask,
+    sops,
+    audienceOf(io),
+  );
   const inputs = createInputs(settings, event, io, fleets);
   const intent = createIntent(
     settings,
@@ -55,6 +63,10 @@ export async function createContext(
   );
   const commitRules = chooseCommitRules(settings, event, io, fleets);
   return { settings, event, io, repository, fleets, inputs, intent, commitRules };
+}
+
+function isPullRequest({ env }: Io): boolean {
+  return /^(?:pull_request|merge_group)/.test(env.GITHUB_EVENT_NAME ?? '');
 }
 
 /** With `preview`, a cluster in which fleet-role is disabled is planned as if it were enabled. */
@@ -108,7 +120,7 @@ export function createReport(
     cancelled: false,
     isWorkTree: event.head === null,
     outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
-    isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
+    isPullRequest: isPullRequest(io),
     repositoryUrl: repositoryUrl(io.env, repository.name),
     sameInventory: fleets.sameInventory,
     testMerge: sameAsMerge === null ? fleets.testMerge : null,

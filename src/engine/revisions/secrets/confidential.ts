@@ -78,12 +78,13 @@ function selectValuesToHide(
   passwords: readonly string[],
   audience: Audience,
 ): readonly ConfidentialValue[] {
-  const credentials = new Set([...passwords, ...inventories.flatMap((inventory) => [...inventory.credentials])]);
+  const wholeCredentials = [...passwords, ...inventories.flatMap((inventory) => [...inventory.credentials])];
+  const credentials = new Set([...wholeCredentials, ...wholeCredentials.flatMap(listTokenLikeWords)]);
   // A host or the operator's command can print a value that fleet-role never uses. Such a value is hidden if it is a
   // credential, or looks like a token. Other words and phrases are left alone.
   const quotable = [
     ...[...credentials].filter(({ length }) => length >= MIN_SECRET_LENGTH),
-    ...inventories.flatMap(listTokenLikeSecrets),
+    ...inventories.flatMap(({ secrets }) => [...secrets].flatMap(listTokenLikeWords)),
   ];
   // If a text is in both lists, the later entry chooses its placeholder. That must be the one that names the variable.
   const values = [
@@ -94,7 +95,11 @@ function selectValuesToHide(
   return values.filter(({ text, isCredential }) => isCredential || credentials.has(text));
 }
 
-function listTokenLikeSecrets({ secrets }: Inventory): readonly string[] {
-  const looksLikeToken = (text: string): boolean => /^\S{8,}$/.test(text) && /[A-Z\d]|[a-z]{16}/.test(text);
-  return [...secrets].map((secret) => secret.trim()).filter(looksLikeToken);
+/**
+ * A secret may be a whole file or a string of flags, of which a host quotes one value. That value is a word, or a part
+ * of one such as `--token=abc` or `{"password":"abc"}`.
+ */
+function listTokenLikeWords(secret: string): readonly string[] {
+  const words = new Set([...secret.split(/\s+/), ...secret.split(/[\s"'=:,;@]+/)]);
+  return [...words].filter((word) => word.length >= 8 && /[A-Z\d]|[a-z]{16}/.test(word));
 }

@@ -8,6 +8,8 @@ import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import type { SopsDecrypter, SopsResult } from '#core/inventory/sops.js';
 import { messageOf } from '#core/messages/errors.js';
+import { commandFor } from '#core/messages/option-names.js';
+import { currentWorkflow } from '#core/messages/workflow-form.js';
 
 interface SopsOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -51,7 +53,7 @@ export function createSops(options: SopsOptions): SopsDecrypter {
       if (status === 0) return { text: stdout };
       // The error output is not shown, because it can quote a malformed key.
       return status === EXIT_NO_KEY
-        ? { failure: 'sops has no key for it. Provide one, for example in SOPS_AGE_KEY' }
+        ? { failure: `sops has no key for it. ${adviseOnKey('Provide one, for example in SOPS_AGE_KEY')}` }
         : { failure: `sops failed with exit code ${status}. Run sops --decrypt on the file for details` };
     } finally {
       rmSync(cwd, { recursive: true, force: true });
@@ -67,8 +69,14 @@ export function createSops(options: SopsOptions): SopsDecrypter {
   };
 }
 
+/** As with the Vault password, only init knows which job may have the key. */
+function adviseOnKey(onTerminal: string): string {
+  return currentWorkflow() === null ? onTerminal : `To give the workflow a key, run ${commandFor('init')}`;
+}
+
 function describeError(error: NodeJS.ErrnoException): string {
-  if (error.code === 'ENOENT') return 'the sops program is not on the PATH. Install it and provide a key';
+  if (error.code === 'ENOENT')
+    return `the sops program is not on the PATH. ${adviseOnKey('Install it and provide a key')}`;
   if (error.code === 'ETIMEDOUT') return `sops did not finish in ${TIMEOUT_SECONDS} seconds. Check its key service`;
   return `sops cannot be run (${messageOf(error)}). Check its installation`;
 }

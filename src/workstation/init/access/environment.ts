@@ -1,10 +1,13 @@
-// A workflow on any branch can read a repository's secrets, so a writer could take the key without a review. If the
-// fleet branch requires pull requests, init therefore stores the secrets in an environment that admits only that branch.
+// A workflow on any branch can read a repository's secrets, so a writer who cannot push to the fleet branch could still
+// take the key. If that branch is protected, init therefore stores the secrets in an environment that admits no other.
 
 import { isWorkflowPath } from '#adapters/github/merge-effect.js';
 import { UserError } from '#core/messages/errors.js';
+import { formatList } from '#core/text/lists.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
+import type { Step } from '../next-steps/common-steps.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
+import { listCredentials } from './credentials.js';
 import { environmentOf, environmentPath, jobsOf, reads, type SecretStore } from './secret-store.js';
 
 /** `unfinished` is what an interrupted init leaves: an environment without a branch policy, and without a secret. */
@@ -14,13 +17,14 @@ type EnvironmentState = 'missing' | 'unfinished' | 'restricted' | 'open';
  * Whether init has to create the workflow's environment, or to finish creating it.
  * @throws UserError if the secrets cannot be confined to the fleet branch.
  */
-export async function needsEnvironment({ names, spec }: DraftedWorkflow, store: SecretStore): Promise<boolean> {
+export async function needsEnvironment(workflow: DraftedWorkflow, store: SecretStore): Promise<boolean> {
+  const { names, spec } = workflow;
   const { github } = store;
   const { branch } = spec;
   const name = store.environmentFor(names.keys.privateKey);
   if (name === null)
     throw new UserError(
-      `${branch} requires pull requests, but with your ${names.path}, every branch can read the SSH key. Add "${environmentLine(store)}" to each job that uses the key, and run this again.`,
+      `${branch} is protected, but with your ${names.path}, every branch can read the SSH key. Add "${environmentLine(workflow, store)}" to each job that uses the key, and run this again.`,
     );
   const state = await readState(store, name, branch);
   if (state === 'open') throw openEnvironment(name, branch);
@@ -44,8 +48,36 @@ export function listReadersOutside({ files, checkout }: Project, store: SecretSt
   });
 }
 
-export function environmentLine({ environment, names }: SecretStore): string {
-  return `environment: { name: ${environment ?? names.environment}, deployment: false }`;
+export function environmentLine({ names, spec }: DraftedWorkflow, { environment }: SecretStore): string {
+  return `environment: { name: ${environment ?? names.environment}${spec.recordsDeployments ? '' : ', deployment: false'} }`;
+}
+
+/**
+ * The doubts about secrets that a job outside the environment reads, and that every writer can therefore read.
+ * @throws UserError if no plan needs such a secret. That happens only with a workflow of the user's own.
+ */
+export function exposureDoubts(workflow: DraftedWorkflow, store: SecretStore): readonly Step[] {
+  const { project, names, spec, text, isProtected } = workflow;
+  if (!isProtected) return [];
+  const steps: Step[] = [];
+  for (const { name, isVariable, hidesRoles } of listCredentials(project, names)) {
+    if (isVariable || !reads(text, name) || store.environmentFor(name) !== null) continue;
+    if (!hidesRoles)
+      throw new UserError(
+        `${spec.branch} is protected, but with your ${names.path}, every branch can read ${name}. Nothing was changed. Remove it from the job that plans pull requests, add "${environmentLine(workflow, store)}" to any other job that uses it, and run this again.`,
+      );
+    steps.push([
+      `Every writer can read ${name}, because the job plan cannot tell the hosts' roles without it. To avoid that, decrypt the inventory's groups and the variables that set roles or node names, merge that, and run init again.`,
+    ]);
+  }
+  // The user may have a further workflow with the key, such as one for a recovery.
+  const readers = listReadersOutside(project, store, names.keys.privateKey);
+  if (readers.length > 0)
+    steps.push([
+      `Only a job with this line gets the SSH key, so add it in ${formatList(readers)}:`,
+      environmentLine(workflow, store),
+    ]);
+  return steps;
 }
 
 /** Each request follows a new look, because a PUT would replace the rules of an environment that exists by now. */

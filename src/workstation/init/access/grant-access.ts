@@ -5,14 +5,12 @@ import { manualLink } from '#core/messages/manual.js';
 import { formatList, namesOf } from '#core/text/lists.js';
 import { count } from '#core/text/sentences.js';
 import { say, show } from '#workstation/terminal/print.js';
-import { ask } from '#workstation/terminal/prompt.js';
-import { CANCELLED } from '../interrupt.js';
-import { stepBlocks } from '../next-steps/common-steps.js';
+import { type Step, stepBlocks } from '../next-steps/common-steps.js';
 import { policySteps } from '../next-steps/network-steps.js';
 import type { InitSession } from '../session.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
 import { type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
-import { type Credential, listCredentials } from './credentials.js';
+import { askFor, type Credential, listCredentials } from './credentials.js';
 import { createEnvironment, listReadersOutside, needsEnvironment } from './environment.js';
 import { findInstalledKeys, visitHosts } from './installed-keys.js';
 import { updateKnownHosts } from './known-hosts.js';
@@ -29,6 +27,8 @@ interface Grant {
   readonly newEnvironment: string | null;
   /** The repository's secrets that every branch can read, and that the environment replaces. */
   readonly openCopies: readonly string[];
+  /** init has to store or move the Vault password, or to read the logins for a new key with it, but was not given it. */
+  readonly awaitsVaultPassword: boolean;
 }
 
 /** Without a store, GitHub is taken to have nothing. */
@@ -39,24 +39,46 @@ export async function planGrant(
 ): Promise<Grant> {
   const { project, names, text } = workflow;
   const { privateKey, publicKey } = names.keys;
-  const used = listCredentials(project, names, session.settings).filter(({ name }) => reads(text, name));
+  const known = listCredentials(project, names);
+  const used = known.filter(({ name }) => reads(text, name));
   const credentials = used.filter(
     ({ name, isVariable }) => !(isVariable ? store?.variable(name) : store?.hasSecret(name)),
   );
-  const confines = store !== null && workflow.isProtected && reads(text, privateKey);
-  const newEnvironment = confines && (await needsEnvironment(workflow, store)) ? store.environment : null;
+  const confines = store !== null && workflow.isProtected;
+  const newEnvironment =
+    confines && reads(text, privateKey) && (await needsEnvironment(workflow, store)) ? store.environment : null;
   const isReplaced = (name: string): boolean =>
     confines &&
     store.hasOpenCopy(name) &&
-    store.environmentFor(name) !== null &&
+    (reads(text, name) ? store.environmentFor(name) !== null : name.startsWith('FLEET_')) &&
     (name === privateKey || listReadersOutside(project, store, name).length === 0);
+  const openCopies = [privateKey, ...namesOf(known)].filter(isReplaced);
+  const key = await planKey(session, workflow, store);
+  const needsVaultPassword = (each: Credential): boolean =>
+    each.setting === 'vaultPassword' &&
+    (credentials.includes(each) ||
+      (key === 'new' && used.includes(each)) ||
+      (confines && store.hasOpenCopy(each.name)));
+  const awaitsVaultPassword = session.settings.vaultPassword === null && known.some(needsVaultPassword);
+  if (key === 'new' && store !== null && !awaitsVaultPassword) requireAllLogins(workflow);
   return {
-    key: await planKey(session, workflow, store),
+    key,
     hasEarlierKey: store?.variable(publicKey) !== undefined,
     credentials,
     newEnvironment,
-    openCopies: [privateKey, ...namesOf(used)].filter(isReplaced),
+    openCopies,
+    awaitsVaultPassword,
   };
+}
+
+/** A host without a login would keep the earlier key, and would not get the new one. */
+function requireAllLogins({ access: { unread } }: DraftedWorkflow): void {
+  if (unread.length > 0)
+    throw new UserError(
+      [...unread, 'The key needs the login of every host, so nothing was changed. Fix that, and run this again.'].join(
+        '\n',
+      ),
+    );
 }
 
 async function planKey(
@@ -89,9 +111,10 @@ async function planKey(
  */
 async function planStoredKey(
   session: InitSession,
-  { names, access }: DraftedWorkflow,
+  workflow: DraftedWorkflow,
   store: SecretStore,
 ): Promise<Grant['key']> {
+  const { names, access } = workflow;
   const { publicKey } = names.keys;
   const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(session, access.logins, store);
   if (hostsWithOtherKey.length > 0) {
@@ -102,6 +125,7 @@ async function planStoredKey(
     );
   }
   if (hostsWithStoredKey.length > 0) return 'stored';
+  requireAllLogins(workflow);
   requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
   // The user may have authorised the key in a file that init cannot edit. The access test then decides.
   say(`No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it.`);
@@ -123,7 +147,7 @@ export function describeGrant(
   const secrets = [...(grant.key === 'new' ? [privateKey] : []), ...namesOf(grant.credentials)];
   const users =
     formatList([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
-  const hosts = count(access.logins.length, 'host');
+  const hosts = access.unread.length > 0 && grant.key === 'new' ? 'every host' : count(access.logins.length, 'host');
   const lines: string[] = [];
   if (grant.newEnvironment !== null)
     lines.push(`create the environment ${grant.newEnvironment}, which only workflows on ${spec.branch} can use`);
@@ -140,6 +164,20 @@ export function describeGrant(
   if (grant.key === 'stored') lines.push(`add the workflow's key to authorized_keys of ${users}, where it is missing`);
   if (reads(text, names.keys.knownHosts)) lines.push('give the workflow the host keys that you already trust');
   return lines;
+}
+
+/** Replacing a key that works would lock the workflow out of every host that cannot get the new one. */
+export async function checkLogins(
+  session: InitSession,
+  workflow: DraftedWorkflow,
+  store: SecretStore,
+  { key }: Grant,
+): Promise<void> {
+  if (key !== 'new') return;
+  requireAllLogins(workflow);
+  if (store.pathsOf(workflow.names.keys.privateKey).length === 0) return;
+  const outcomes = await visitHosts(session, workflow.access.logins, null);
+  requireAllHosts(outcomes, 'The key was not replaced, and nothing else was changed.');
 }
 
 export async function grantAccess(
@@ -176,7 +214,6 @@ async function installNewKey(
   const { privateKey, publicKey } = workflow.names.keys;
   // The user may have been asked since the hosts were last read, so a host may have gone to sleep meanwhile.
   const installed = await findInstalledKeys(session, workflow.access.logins, store);
-  // Replacing a key that works would lock the workflow out of every host that cannot get the new one.
   const isInUse = store.pathsOf(privateKey).length > 0;
   if (isInUse || installed.dependsOnStoredKey) requireAllHosts(installed.outcomes, 'The key was not replaced.');
   await store.delete(privateKey);
@@ -224,26 +261,23 @@ async function connectHosts(
 }
 
 async function storeCredentials(
-  { progress }: InitSession,
+  { progress, settings }: InitSession,
   workflow: DraftedWorkflow,
   store: SecretStore,
-  { key, credentials }: Grant,
+  { key, hasEarlierKey, credentials }: Grant,
 ): Promise<void> {
+  const isNew = ({ name }: Credential): boolean => !store.hasOpenCopy(name);
   // A client or key with the runner's tag can be created only once the policy has that tag.
-  if (key === 'new' || credentials.length > 0) show(stepBlocks(policySteps(workflow)));
+  if ((key === 'new' && !hasEarlierKey) || credentials.some((each) => each.source && isNew(each)))
+    show(stepBlocks(policySteps(workflow)));
   for (const credential of credentials) {
-    const { name, isVariable } = credential;
-    const value = credential.value ?? (await askFor(credential));
+    const { name, isVariable, setting, source } = credential;
+    const again: Step = [
+      `GitHub cannot copy ${name}, so enter it again. If you no longer have it, see ${manualLink('docs/guide/github.md#protect-the-ssh-key')}.`,
+    ];
+    if (source !== undefined) show(stepBlocks([isNew(credential) ? source : again]));
+    const value = (setting && settings[setting]) ?? (await askFor(credential));
     const write = (): Promise<void> => (isVariable ? store.setVariable(name, value) : store.setSecret(name, value));
     await progress.during(`Storing ${name}`, write, `Stored ${name}`);
-  }
-}
-
-async function askFor({ prompt, source, isVariable }: Credential): Promise<string> {
-  if (source !== undefined) show(stepBlocks([source]));
-  for (;;) {
-    const answer = await ask(`${prompt}${isVariable ? '' : ' (hidden)'}: `, { isSecret: !isVariable });
-    if (answer === null) throw new UserError(CANCELLED);
-    if (answer.trim() !== '') return answer.trim();
   }
 }

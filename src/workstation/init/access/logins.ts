@@ -38,6 +38,8 @@ type Target = Pick<Host, 'name' | 'connection'>;
 export interface Access {
   /** Includes jump hosts. */
   readonly logins: readonly Login[];
+  /** Why `logins` lacks a host that is not lost. */
+  readonly unread: readonly string[];
   /** The workflow's `ssh-user`; null if the inventory names every user. */
   readonly sshUser: string | null;
   /** Why the workflow would not connect as this workstation does. */
@@ -79,13 +81,14 @@ export async function planAccess(fleet: Fleet, io: Io, chosenUser: string | null
   ];
   const accountOf = ({ connection: { user, host, port }, jumps }: Login): string => `${user} ${host} ${port} ${jumps}`;
   const logins = [...new Map(all.map((each) => [accountOf(each), each])).values()];
+  const unread = connectionProblems(hosts.filter(({ name }) => !lost.includes(name)));
   const warnings = [
     ...warnOfLocalSettings(sshHosts, localSetting),
     ...warnOfLocalConnections(hosts),
-    ...connectionProblems(hosts),
+    ...unread,
     ...warnOfMissingUsers(logins),
   ];
-  return { logins, sshUser, warnings };
+  return { logins, unread, sshUser, warnings };
 }
 
 /** The connections that the runner opens itself, rather than through a jump host. */

@@ -1,13 +1,16 @@
+import { PREFIX } from '#core/fleet/variables.js';
 import { formatList } from '#core/text/lists.js';
 import type { Login } from '../access/logins.js';
+import { reads } from '../access/secret-store.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
-import { HOSTED, isHosted, type Labels } from '../workflow/runners.js';
+import { HOSTED, hostsLabels, isHosted, type Labels } from '../workflow/runners.js';
 import type { Step } from './common-steps.js';
 import { findHeadscaleBootstrap, headscalePolicySteps } from './headscale-steps.js';
 import { RUNNER_TAG, sshGrant } from './ssh-grant.js';
 
 /** What the user should settle about the runner's route before init changes anything. */
-export function routeDoubts({ project, spec, access, text }: DraftedWorkflow, isPrivate: boolean): readonly Step[] {
+export function routeDoubts(workflow: DraftedWorkflow, isPrivate: boolean): readonly Step[] {
+  const { project, names, spec, access, text, isProtected } = workflow;
   const { network, runsOn = HOSTED, branch } = spec;
   if (network === 'self-hosted' && !isPrivate)
     return [
@@ -15,8 +18,17 @@ export function routeDoubts({ project, spec, access, text }: DraftedWorkflow, is
         "This repository is public, so anyone's pull request can target the runner that gets the key. Choose another route with --network.",
       ],
     ];
-  if (!joinsMesh(text)) return [];
   const steps: Step[] = [];
+  if (isProtected && network !== 'terminal' && !isHosted(hostsLabels(spec)))
+    steps.push([
+      `A workflow on any branch can use your runner, and leave a program there that takes the key. Go on only if each job gets a fresh runner, or if its runner group admits only ${names.path} on ${branch}. Otherwise, choose another route with --network.`,
+    ]);
+  if (!joinsMesh(text)) return steps;
+  const url = `HEADSCALE_URL${names.suffix}`;
+  if (isProtected && reads(text, url))
+    steps.push([
+      `Every writer can edit the variable ${url}, and so have the Headscale key sent to another server. To avoid that, run init again with the URL in ${PREFIX}headscale_url, in the group_vars of your hosts.`,
+    ]);
   if (!isHosted(runsOn))
     steps.push([
       `Each job logs the runner's machine in to the mesh and out again. If ${runsOn} is on the mesh already, that would disconnect it: run init again with --runs-on, but without --network.`,

@@ -11,7 +11,7 @@ export function sopsSteps({ project, spec, names, text }: DraftedWorkflow): read
   const { sops } = project;
   if (!text.includes(SOPS_SECRET + names.suffix)) {
     // The workflow lacks init's SOPS setup. It may need none, or have the user's own.
-    const needsKey = spec.network === 'terminal' ? sops.plans : sops.connects;
+    const needsKey = spec.network === 'terminal' ? spec.sopsJobs.includes('plan') : sops.connects;
     const advice = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
     return needsKey && !/sops/i.test(text) ? [[advice]] : [];
   }

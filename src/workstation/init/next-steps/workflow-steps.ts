@@ -40,11 +40,7 @@ export function listDoubts(workflow: DraftedWorkflow, options: Options, isPrivat
 }
 
 /** What remains if init has only written the files. */
-export function stepsAfterFiles(
-  { options, settings }: InitSession,
-  workflow: DraftedWorkflow,
-  commit: Commit,
-): readonly Step[] {
+export function stepsAfterFiles({ options }: InitSession, workflow: DraftedWorkflow, commit: Commit): readonly Step[] {
   const { project, spec, names, text, isGenerated } = workflow;
   const steps = [
     ...listDoubts(workflow, options),
@@ -55,7 +51,7 @@ export function stepsAfterFiles(
     ...policySteps(workflow),
   ];
   if (isGenerated && spec.network === 'self-hosted') steps.push(registrationStep(hostsLabels(spec)));
-  const known = [...Object.values(names.keys), ...namesOf(listCredentials(project, names, settings))];
+  const known = [...Object.values(names.keys), ...namesOf(listCredentials(project, names))];
   const needed = known.filter((name) => reads(text, name));
   if (needed.length > 0) {
     const finish: Step = [

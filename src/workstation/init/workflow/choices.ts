@@ -2,7 +2,6 @@
 // that init wrote earlier, and the repository or a question on the terminal.
 
 import { branchName } from '#adapters/git/refs.js';
-import { CONNECTION_VARIABLES, PASSWORD_VARIABLES } from '#core/fleet/variables.js';
 import { UserError } from '#core/messages/errors.js';
 import type { Settings } from '#core/settings/settings.js';
 import type { GitHubRepository } from '#workstation/environment/github-cli.js';
@@ -11,9 +10,10 @@ import type { Project } from '#workstation/inventory-editor/project.js';
 import { type Access, directConnections } from '../access/logins.js';
 import type { InitSession } from '../session.js';
 import { ACTION_FORMS, ownAction, PLACEHOLDER_ACTION, parseActionReference } from './action-reference.js';
+import type { Decryption } from './decryption.js';
 import { findOwnRunner } from './existing-workflow.js';
 import { isNetwork, NETWORKS, type Network, readMesh, suggestNetwork } from './network.js';
-import type { Job, Password, WorkflowSpec } from './render-workflow.js';
+import type { WorkflowSpec } from './render-workflow.js';
 import { defaultLabels, isHosted, parseLabels } from './runners.js';
 import { triggerPaths } from './trigger-paths.js';
 
@@ -65,17 +65,16 @@ export async function completeChoices(
   chosen: Partial<WorkflowSpec>,
   project: Project,
   access: Access,
-  { settings, questions }: InitSession,
+  { questions }: InitSession,
   github: GitHubRepository | null,
   workflowPath: string,
-): Promise<WorkflowSpec> {
+): Promise<Omit<WorkflowSpec, keyof Decryption>> {
   const { checkout, inputs } = project;
   const branch = chosen.branch ?? github?.defaultBranch ?? checkout.defaultBranch();
   if (branch === null) throw new UserError('The default branch is unknown. Name the fleet branch with --branch.');
   const mesh = readMesh(project);
   const directAddresses = directConnections(access.logins).map(({ host }) => host);
   const suggested = suggestNetwork(directAddresses, mesh);
-  const passwords = choosePasswords(chosen, project, settings);
   const ownRunner = findOwnRunner(checkout.read(workflowPath) ?? '');
   // A private address needs a runner of the user's own. Only a question suggests doing without one, because scripts
   // rely on the default.
@@ -90,13 +89,10 @@ export async function completeChoices(
     throw new UserError(
       `${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`,
     );
-  // Without the Vault password, init cannot see what depends on it, so it keeps the earlier choice.
-  const plansWithVault = settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault;
   return {
     network,
     runsOn: chosen.runsOn ?? (network === 'self-hosted' ? ownRunner : undefined),
     planRunsOn: chosen.planRunsOn,
-    sopsJobs: chooseSopsJobs(chosen, project),
     action: action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
     loginServer: mesh.loginServer,
     branch,
@@ -108,36 +104,5 @@ export async function completeChoices(
     },
     sshUser: access.sshUser,
     comment: chosen.comment ?? false,
-    passwords,
-    plansWithVault,
   };
-}
-
-function choosePasswords(chosen: Partial<WorkflowSpec>, project: Project, settings: Settings): readonly Password[] {
-  const passwords = new Set<Password>(chosen.passwords);
-  if (settings.vaultPassword !== null || logsInWithVault(project)) passwords.add('vault-password');
-  if (settings.becomePassword !== null) passwords.add('become-password');
-  return [...passwords].sort();
-}
-
-/** A workstation without the SOPS key cannot see what depends on it, so it keeps the earlier choice. */
-function chooseSopsJobs(chosen: Partial<WorkflowSpec>, { sops }: Project): readonly Job[] {
-  const keptJobs = sops.isLocked ? (chosen.sopsJobs ?? []) : [];
-  if (sops.plans || keptJobs.includes('plan')) return ['plan', 'hosts'];
-  if (sops.connects || keptJobs.includes('hosts')) return ['hosts'];
-  return [];
-}
-
-/**
- * Whether a login needs a Vault password that init was not given. The value is then encrypted inline, or is a template
- * that refers to a variable in an encrypted file.
- */
-function logsInWithVault({ fleet, inventory }: Project): boolean {
-  const isVaulted = (host: string, name: string): boolean => {
-    const found = inventory.resolve(host, name);
-    if (found?.kind !== 'unresolved' || !found.isLocked) return false;
-    return found.code === 'unresolved-template' || inventory.inlineVaultOf(host, name) !== null;
-  };
-  const names = [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES];
-  return fleet.clusters.some(({ hosts }) => hosts.some((host) => names.some((name) => isVaulted(host.name, name))));
 }

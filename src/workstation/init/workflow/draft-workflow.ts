@@ -11,6 +11,7 @@ import { say, show } from '#workstation/terminal/print.js';
 import { type Access, planAccess } from '../access/logins.js';
 import type { InitSession } from '../session.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
+import { chooseDecryption } from './decryption.js';
 import { pinsIn, withoutDigestLine } from './digest-line.js';
 import { choicesIn, isReplaceable } from './existing-workflow.js';
 import { renderNightly, renderWorkflow, type WorkflowSpec } from './render-workflow.js';
@@ -25,7 +26,7 @@ export interface DraftedWorkflow {
   readonly text: string;
   /** False if the user keeps a workflow that they have written or edited. Only `text` then says what it does. */
   readonly isGenerated: boolean;
-  /** The fleet branch requires pull requests. False if GitHub was not asked. */
+  /** Some writers may be unable to push to the fleet branch. False if GitHub was not asked. */
   readonly isProtected: boolean;
   readonly edits: readonly FileEdit[];
 }
@@ -49,9 +50,15 @@ export async function draftWorkflow(
   const chosen = withEarlierChoices(given, earlier);
   const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
   const choices = await completeChoices(chosen, project, access, session, github, names.path);
-  const isProtected = github !== null && (await github.requiresPullRequests(choices.branch));
+  const isProtected = github !== null && (await github.isProtected(choices.branch));
   const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
-  const spec = { ...choices, environment, pins: pinsIn(before ?? '') };
+  const spec: WorkflowSpec = {
+    ...choices,
+    ...chooseDecryption(earlier, project, session.settings, { environment, isProtected }),
+    environment,
+    recordsDeployments: Boolean(github?.isEnterpriseServer || earlier.recordsDeployments),
+    pins: pinsIn(before ?? ''),
+  };
 
   const rendered = renderWorkflow(spec, names);
   // After an edit of a choice, only the digest would change, which is not worth a pull request.

@@ -73,6 +73,7 @@ export function choicesIn(text: string): Partial<WorkflowSpec> {
     runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
     branch: hostsInput('branch'),
     environment: hosts.environment,
+    recordsDeployments: hosts.environment === undefined ? undefined : !/\bdeployment: *false/.test(text),
     sshUser: hostsInput('ssh-user') || null,
     passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter((name) => hostsInput(name) !== '').sort(),
   };

@@ -41,6 +41,8 @@ export interface WorkflowSpec {
   readonly branch: string;
   /** The environment of the job `hosts`. */
   readonly environment?: string | undefined;
+  /** The environment's line lacks `deployment: false`, which an Enterprise Server rejects. */
+  readonly recordsDeployments?: boolean | undefined;
   /** Filter patterns for the pushes that are applied. */
   readonly paths: readonly string[];
   /** The inputs of both jobs. Empty ones are omitted. */
@@ -51,7 +53,7 @@ export interface WorkflowSpec {
   readonly comment: boolean;
   /** The passwords that the job `hosts` gets from secrets. */
   readonly passwords: readonly Password[];
-  /** The plan job gets the Vault password only if roles or addresses depend on it. */
+  /** Whether the job `plan` gets the Vault password too. */
   readonly plansWithVault: boolean;
   /** The jobs that install sops and get its key. */
   readonly sopsJobs: readonly Job[];
@@ -68,7 +70,8 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   if (comment)
     document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
   // Without `deployment: false`, GitHub would record a deployment every night.
-  const environment = document.createNode({ name: spec.environment, deployment: false }, { flow: true });
+  const deployment = spec.recordsDeployments ? undefined : false;
+  const environment = document.createNode({ name: spec.environment, deployment }, { flow: true });
   if (spec.environment === undefined) document.deleteIn(['jobs', 'hosts', 'environment']);
   else document.setIn(['jobs', 'hosts', 'environment'], environment);
   fillNetworkStep(document, spec, names);

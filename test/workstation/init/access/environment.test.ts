@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createEnvironment } from '#workstation/init/access/environment.js';
 import { Protection } from '../../../helpers/github-protection.js';
 
-// test/e2e/init-github.e2e.ts runs the whole set-up with the real gh.
+// test/e2e/init-protection.e2e.ts runs the whole set-up with the real gh.
 
 /** @param drops a method whose requests succeed without an effect. */
 function create(protection: Protection, drops = '') {

@@ -13,7 +13,7 @@ const [KEY, OTHER_KEY] = [generateKey().publicKey, generateKey().publicKey];
 const SECRET = [{ name: 'FLEET_SSH_KEY' }];
 const PUBLIC_KEY = [{ name: 'FLEET_SSH_PUBLIC_KEY', value: KEY }];
 const PROTECTED = { 'environments/fleet/secrets': SECRET, 'actions/variables': PUBLIC_KEY };
-const PROJECT = { sops: { files: [] }, fleet: { clusters: [] } };
+const PROJECT = { sops: { files: [] }, hiddenBy: {}, fleet: { clusters: [] } };
 const WORKFLOW = `jobs: { apply: { environment: fleet, env: { KEY: "\${{ secrets.FLEET_SSH_KEY }}" } } }`;
 const ASLEEP = null;
 
@@ -57,7 +57,7 @@ async function grant(lists, questions, files: readonly (string | null)[] = [line
     setSecret: async () => {},
   };
   const store = await new SecretStore(github, WORKFLOW, names).load();
-  const workflow = { project: PROJECT, names, text: WORKFLOW, access: { logins } };
+  const workflow = { project: PROJECT, names, text: WORKFLOW, access: { logins, unread: [] } };
   const session = { questions, settings: { parallelism: 1 }, io: {}, progress: { during: (_, work) => work() } };
   const result = await planGrant(session, workflow, store)
     .then((planned) => grantAccess(session, workflow, store, planned).then(() => planned.key))

@@ -1,8 +1,8 @@
-export const id = 931;
-export const ids = [931];
+export const id = 696;
+export const ids = [696];
 export const modules = {
 
-/***/ 61931:
+/***/ 15696:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -110,13 +110,14 @@ async function planAccess(fleet, io, chosenUser) {
     ];
     const accountOf = ({ connection: { user, host, port }, jumps }) => `${user} ${host} ${port} ${jumps}`;
     const logins = [...new Map(all.map((each) => [accountOf(each), each])).values()];
+    const unread = connectionProblems(hosts.filter(({ name }) => !lost.includes(name)));
     const warnings = [
         ...warnOfLocalSettings(sshHosts, localSetting),
         ...warnOfLocalConnections(hosts),
-        ...connectionProblems(hosts),
+        ...unread,
         ...warnOfMissingUsers(logins),
     ];
-    return { logins, sshUser, warnings };
+    return { logins, unread, sshUser, warnings };
 }
 function directConnections(logins) {
     return logins.flatMap(({ jumps, connection }) => (jumps.length === 0 ? connection : []));
@@ -729,7 +730,8 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
     document.setIn(['on', 'push', 'paths'], spec.paths);
     if (comment)
         document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
-    const environment = document.createNode({ name: spec.environment, deployment: false }, { flow: true });
+    const deployment = spec.recordsDeployments ? undefined : false;
+    const environment = document.createNode({ name: spec.environment, deployment }, { flow: true });
     if (spec.environment === undefined)
         document.deleteIn(['jobs', 'hosts', 'environment']);
     else
@@ -856,6 +858,7 @@ function choicesIn(text) {
         runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
         branch: hostsInput('branch'),
         environment: hosts.environment,
+        recordsDeployments: hosts.environment === undefined ? undefined : !/\bdeployment: *false/.test(text),
         sshUser: hostsInput('ssh-user') || null,
         passwords: Object.keys(PASSWORD_SECRETS).filter((name) => hostsInput(name) !== '').sort(),
     };
@@ -1489,6 +1492,8 @@ function listPlaces(lines) {
     return (0,lists/* formatList */.ki)(lines.map((each) => (0,problem/* locationOf */.hD)(each) ?? each.file));
 }
 
+// EXTERNAL MODULE: ./lib/workstation/terminal/prompt.js
+var terminal_prompt = __webpack_require__(97860);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
 ;// CONCATENATED MODULE: ./lib/workstation/init/next-steps/ssh-grant.js
@@ -1589,7 +1594,7 @@ function wholePolicy(grant) {
 function sopsSteps({ project, spec, names, text }) {
     const { sops } = project;
     if (!text.includes(SOPS_SECRET + names.suffix)) {
-        const needsKey = spec.network === 'terminal' ? sops.plans : sops.connects;
+        const needsKey = spec.network === 'terminal' ? spec.sopsJobs.includes('plan') : sops.connects;
         const advice = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
         return needsKey && !/sops/i.test(text) ? [[advice]] : [];
     }
@@ -1621,19 +1626,41 @@ function ageRecipients({ text }) {
 
 
 
-function listCredentials(project, { suffix }, settings) {
+
+
+
+function listCredentials(project, { suffix }) {
     const oauthClient = [
         `In Tailscale, create an OAuth client with ${RUNNER_TAG} and the writable auth_keys scope.`,
     ];
     return [
-        { name: PASSWORD_SECRETS['vault-password'] + suffix, prompt: 'Vault password', value: settings.vaultPassword },
-        { name: PASSWORD_SECRETS['become-password'] + suffix, prompt: 'sudo password', value: settings.becomePassword },
-        { name: SOPS_SECRET + suffix, prompt: 'Age key', source: ageKeyStep(project) },
+        {
+            name: PASSWORD_SECRETS['vault-password'] + suffix,
+            prompt: 'Vault password',
+            setting: 'vaultPassword',
+            hidesRoles: project.hiddenBy.vault === 'roles',
+        },
+        { name: PASSWORD_SECRETS['become-password'] + suffix, prompt: 'sudo password', setting: 'becomePassword' },
+        {
+            name: SOPS_SECRET + suffix,
+            prompt: 'Age key',
+            source: ageKeyStep(project),
+            hidesRoles: project.hiddenBy.sops === 'roles',
+        },
         { name: 'TS_OAUTH_CLIENT_ID', prompt: 'OAuth client ID', source: oauthClient },
         { name: 'TS_OAUTH_SECRET', prompt: 'OAuth client secret' },
         { name: `HEADSCALE_URL${suffix}`, prompt: "Headscale's URL", isVariable: true },
         { name: `HEADSCALE_AUTHKEY${suffix}`, prompt: 'Headscale key', source: headscaleKeyStep(project) },
     ];
+}
+async function askFor({ prompt, isVariable }) {
+    for (;;) {
+        const answer = await (0,terminal_prompt/* ask */.k)(`${prompt}${isVariable ? '' : ' (hidden)'}: `, { isSecret: !isVariable });
+        if (answer === null)
+            throw new errors/* UserError */.yo(CANCELLED);
+        if (answer.trim() !== '')
+            return answer.trim();
+    }
 }
 
 ;// CONCATENATED MODULE: ./lib/workstation/init/access/secret-store.js
@@ -1771,7 +1798,10 @@ function ownClone() {
 
 
 
-function routeDoubts({ project, spec, access, text }, isPrivate) {
+
+
+function routeDoubts(workflow, isPrivate) {
+    const { project, names, spec, access, text, isProtected } = workflow;
     const { network, runsOn = HOSTED, branch } = spec;
     if (network === 'self-hosted' && !isPrivate)
         return [
@@ -1779,9 +1809,18 @@ function routeDoubts({ project, spec, access, text }, isPrivate) {
                 "This repository is public, so anyone's pull request can target the runner that gets the key. Choose another route with --network.",
             ],
         ];
-    if (!joinsMesh(text))
-        return [];
     const steps = [];
+    if (isProtected && network !== 'terminal' && !isHosted(hostsLabels(spec)))
+        steps.push([
+            `A workflow on any branch can use your runner, and leave a program there that takes the key. Go on only if each job gets a fresh runner, or if its runner group admits only ${names.path} on ${branch}. Otherwise, choose another route with --network.`,
+        ]);
+    if (!joinsMesh(text))
+        return steps;
+    const url = `HEADSCALE_URL${names.suffix}`;
+    if (isProtected && reads(text, url))
+        steps.push([
+            `Every writer can edit the variable ${url}, and so have the Headscale key sent to another server. To avoid that, run init again with the URL in ${fleet_variables/* PREFIX */.H3}headscale_url, in the group_vars of your hosts.`,
+        ]);
     if (!isHosted(runsOn))
         steps.push([
             `Each job logs the runner's machine in to the mesh and out again. If ${runsOn} is on the mesh already, that would disconnect it: run init again with --runs-on, but without --network.`,
@@ -1865,7 +1904,7 @@ function listDoubts(workflow, options, isPrivate = true) {
         steps.push(...assumedUserSteps(project, spec));
     return [...steps, ...routeDoubts(workflow, isPrivate)];
 }
-function stepsAfterFiles({ options, settings }, workflow, commit) {
+function stepsAfterFiles({ options }, workflow, commit) {
     const { project, spec, names, text, isGenerated } = workflow;
     const steps = [
         ...listDoubts(workflow, options),
@@ -1877,7 +1916,7 @@ function stepsAfterFiles({ options, settings }, workflow, commit) {
     ];
     if (isGenerated && spec.network === 'self-hosted')
         steps.push(registrationStep(hostsLabels(spec)));
-    const known = [...Object.values(names.keys), ...(0,lists/* namesOf */.eZ)(listCredentials(project, names, settings))];
+    const known = [...Object.values(names.keys), ...(0,lists/* namesOf */.eZ)(listCredentials(project, names))];
     const needed = known.filter((name) => reads(text, name));
     if (needed.length > 0) {
         const finish = [
@@ -2397,7 +2436,7 @@ async function planRemoval(session, project, github) {
     const pulls = (github ? await listPullRequests(github) : []).filter(({ head }) => isInitBranch(head.ref, names));
     const isStored = (name) => store !== null && store.pathsOf(name).length > 0;
     const isForeign = isStored(privateKey) && !isStored(publicKey);
-    const credentials = (0,lists/* namesOf */.eZ)(listCredentials(project, names, settings)).filter(isStored);
+    const credentials = (0,lists/* namesOf */.eZ)(listCredentials(project, names)).filter(isStored);
     const kept = credentials.filter((name) => isShared(project, names, name));
     const own = [privateKey, ...credentials, knownHosts, publicKey].filter((name) => !kept.includes(name));
     const toDelete = isForeign ? [] : own.filter(isStored);
@@ -2459,12 +2498,15 @@ function isShared({ files, checkout }, { path }, name) {
 
 
 
-async function needsEnvironment({ names, spec }, store) {
+
+
+async function needsEnvironment(workflow, store) {
+    const { names, spec } = workflow;
     const { github } = store;
     const { branch } = spec;
     const name = store.environmentFor(names.keys.privateKey);
     if (name === null)
-        throw new errors/* UserError */.yo(`${branch} requires pull requests, but with your ${names.path}, every branch can read the SSH key. Add "${environmentLine(store)}" to each job that uses the key, and run this again.`);
+        throw new errors/* UserError */.yo(`${branch} is protected, but with your ${names.path}, every branch can read the SSH key. Add "${environmentLine(workflow, store)}" to each job that uses the key, and run this again.`);
     const state = await readState(store, name, branch);
     if (state === 'open')
         throw openEnvironment(name, branch);
@@ -2482,8 +2524,30 @@ function listReadersOutside({ files, checkout }, store, name) {
         return readers.length === 0 || !readers.every((job) => hasOwnCopy(environmentOf(job)));
     });
 }
-function environmentLine({ environment, names }) {
-    return `environment: { name: ${environment ?? names.environment}, deployment: false }`;
+function environmentLine({ names, spec }, { environment }) {
+    return `environment: { name: ${environment ?? names.environment}${spec.recordsDeployments ? '' : ', deployment: false'} }`;
+}
+function exposureDoubts(workflow, store) {
+    const { project, names, spec, text, isProtected } = workflow;
+    if (!isProtected)
+        return [];
+    const steps = [];
+    for (const { name, isVariable, hidesRoles } of listCredentials(project, names)) {
+        if (isVariable || !reads(text, name) || store.environmentFor(name) !== null)
+            continue;
+        if (!hidesRoles)
+            throw new errors/* UserError */.yo(`${spec.branch} is protected, but with your ${names.path}, every branch can read ${name}. Nothing was changed. Remove it from the job that plans pull requests, add "${environmentLine(workflow, store)}" to any other job that uses it, and run this again.`);
+        steps.push([
+            `Every writer can read ${name}, because the job plan cannot tell the hosts' roles without it. To avoid that, decrypt the inventory's groups and the variables that set roles or node names, merge that, and run init again.`,
+        ]);
+    }
+    const readers = listReadersOutside(project, store, names.keys.privateKey);
+    if (readers.length > 0)
+        steps.push([
+            `Only a job with this line gets the SSH key, so add it in ${(0,lists/* formatList */.ki)(readers)}:`,
+            environmentLine(workflow, store),
+        ]);
+    return steps;
 }
 async function createEnvironment(store, name, branch) {
     const path = environmentPath(name);
@@ -2511,11 +2575,7 @@ function openEnvironment(name, branch) {
     return new errors/* UserError */.yo(`The environment ${name} is not restricted to ${branch}, so init stores no secret there. Under the repository's Settings > Environments, choose "Selected branches and tags" with only the branch ${branch}, and run this again.`);
 }
 
-// EXTERNAL MODULE: ./lib/workstation/terminal/prompt.js
-var terminal_prompt = __webpack_require__(97860);
 ;// CONCATENATED MODULE: ./lib/workstation/init/access/grant-access.js
-
-
 
 
 
@@ -2533,21 +2593,36 @@ var terminal_prompt = __webpack_require__(97860);
 async function planGrant(session, workflow, store) {
     const { project, names, text } = workflow;
     const { privateKey, publicKey } = names.keys;
-    const used = listCredentials(project, names, session.settings).filter(({ name }) => reads(text, name));
+    const known = listCredentials(project, names);
+    const used = known.filter(({ name }) => reads(text, name));
     const credentials = used.filter(({ name, isVariable }) => !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
-    const confines = store !== null && workflow.isProtected && reads(text, privateKey);
-    const newEnvironment = confines && (await needsEnvironment(workflow, store)) ? store.environment : null;
+    const confines = store !== null && workflow.isProtected;
+    const newEnvironment = confines && reads(text, privateKey) && (await needsEnvironment(workflow, store)) ? store.environment : null;
     const isReplaced = (name) => confines &&
         store.hasOpenCopy(name) &&
-        store.environmentFor(name) !== null &&
+        (reads(text, name) ? store.environmentFor(name) !== null : name.startsWith('FLEET_')) &&
         (name === privateKey || listReadersOutside(project, store, name).length === 0);
+    const openCopies = [privateKey, ...(0,lists/* namesOf */.eZ)(known)].filter(isReplaced);
+    const key = await planKey(session, workflow, store);
+    const needsVaultPassword = (each) => each.setting === 'vaultPassword' &&
+        (credentials.includes(each) ||
+            (key === 'new' && used.includes(each)) ||
+            (confines && store.hasOpenCopy(each.name)));
+    const awaitsVaultPassword = session.settings.vaultPassword === null && known.some(needsVaultPassword);
+    if (key === 'new' && store !== null && !awaitsVaultPassword)
+        requireAllLogins(workflow);
     return {
-        key: await planKey(session, workflow, store),
+        key,
         hasEarlierKey: store?.variable(publicKey) !== undefined,
         credentials,
         newEnvironment,
-        openCopies: [privateKey, ...(0,lists/* namesOf */.eZ)(used)].filter(isReplaced),
+        openCopies,
+        awaitsVaultPassword,
     };
+}
+function requireAllLogins({ access: { unread } }) {
+    if (unread.length > 0)
+        throw new errors/* UserError */.yo([...unread, 'The key needs the login of every host, so nothing was changed. Fix that, and run this again.'].join('\n'));
 }
 async function planKey(session, workflow, store) {
     const { privateKey, publicKey } = workflow.names.keys;
@@ -2570,7 +2645,8 @@ async function planKey(session, workflow, store) {
         throw new errors/* UserError */.yo(`Every branch can read ${privateKey}, so nothing was changed. Run this again and agree to replace it, or move it to an environment: see ${(0,manual/* manualLink */.RV)('docs/reference/workflow.md#set-up-by-hand')}.`);
     return isOurs ? planStoredKey(session, workflow, store) : 'foreign';
 }
-async function planStoredKey(session, { names, access }, store) {
+async function planStoredKey(session, workflow, store) {
+    const { names, access } = workflow;
     const { publicKey } = names.keys;
     const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(session, access.logins, store);
     if (hostsWithOtherKey.length > 0) {
@@ -2581,6 +2657,7 @@ async function planStoredKey(session, { names, access }, store) {
     }
     if (hostsWithStoredKey.length > 0)
         return 'stored';
+    requireAllLogins(workflow);
     requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
     (0,print/* say */.c)(`No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it.`);
     return (await session.questions?.confirm('Replace it with a new key?', true)) ? 'new' : 'foreign';
@@ -2594,7 +2671,7 @@ function describeGrant(grant, { access, names, spec, text }, placeOf) {
     const { privateKey } = names.keys;
     const secrets = [...(grant.key === 'new' ? [privateKey] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
     const users = (0,lists/* formatList */.ki)([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
-    const hosts = (0,sentences/* count */.U9)(access.logins.length, 'host');
+    const hosts = access.unread.length > 0 && grant.key === 'new' ? 'every host' : (0,sentences/* count */.U9)(access.logins.length, 'host');
     const lines = [];
     if (grant.newEnvironment !== null)
         lines.push(`create the environment ${grant.newEnvironment}, which only workflows on ${spec.branch} can use`);
@@ -2611,6 +2688,15 @@ function describeGrant(grant, { access, names, spec, text }, placeOf) {
     if (reads(text, names.keys.knownHosts))
         lines.push('give the workflow the host keys that you already trust');
     return lines;
+}
+async function checkLogins(session, workflow, store, { key }) {
+    if (key !== 'new')
+        return;
+    requireAllLogins(workflow);
+    if (store.pathsOf(workflow.names.keys.privateKey).length === 0)
+        return;
+    const outcomes = await visitHosts(session, workflow.access.logins, null);
+    requireAllHosts(outcomes, 'The key was not replaced, and nothing else was changed.');
 }
 async function grantAccess(session, workflow, store, grant) {
     const { progress } = session;
@@ -2674,26 +2760,45 @@ async function connectHosts(session, { access: { logins }, names, text: workflow
         (0,print/* show */.W)(stepBlocks([['If your playbook manages authorized_keys, give it this line:', edit.line]]));
     return outcomes;
 }
-async function storeCredentials({ progress }, workflow, store, { key, credentials }) {
-    if (key === 'new' || credentials.length > 0)
+async function storeCredentials({ progress, settings }, workflow, store, { key, hasEarlierKey, credentials }) {
+    const isNew = ({ name }) => !store.hasOpenCopy(name);
+    if ((key === 'new' && !hasEarlierKey) || credentials.some((each) => each.source && isNew(each)))
         (0,print/* show */.W)(stepBlocks(policySteps(workflow)));
     for (const credential of credentials) {
-        const { name, isVariable } = credential;
-        const value = credential.value ?? (await askFor(credential));
+        const { name, isVariable, setting, source } = credential;
+        const again = [
+            `GitHub cannot copy ${name}, so enter it again. If you no longer have it, see ${(0,manual/* manualLink */.RV)('docs/guide/github.md#protect-the-ssh-key')}.`,
+        ];
+        if (source !== undefined)
+            (0,print/* show */.W)(stepBlocks([isNew(credential) ? source : again]));
+        const value = (setting && settings[setting]) ?? (await askFor(credential));
         const write = () => (isVariable ? store.setVariable(name, value) : store.setSecret(name, value));
         await progress.during(`Storing ${name}`, write, `Stored ${name}`);
     }
 }
-async function askFor({ prompt, source, isVariable }) {
-    if (source !== undefined)
-        (0,print/* show */.W)(stepBlocks([source]));
-    for (;;) {
-        const answer = await (0,terminal_prompt/* ask */.k)(`${prompt}${isVariable ? '' : ' (hidden)'}: `, { isSecret: !isVariable });
-        if (answer === null)
-            throw new errors/* UserError */.yo(CANCELLED);
-        if (answer.trim() !== '')
-            return answer.trim();
-    }
+
+;// CONCATENATED MODULE: ./lib/workstation/init/access/vault-password.js
+
+
+
+
+
+
+
+
+async function askForVaultPassword(initial, drafted) {
+    const { spec, isGenerated } = drafted;
+    const vaultPassword = await askFor({ prompt: 'Vault password' });
+    const session = { ...initial, settings: { ...initial.settings, vaultPassword } };
+    const decrypted = await (0,inventory_editor_workspace/* readWorkspaceProject */.Xg)(session);
+    const chosen = (0,lists/* namesOf */.eZ)((0,fleet_fleet/* allHosts */.FD)(drafted.project.fleet));
+    const others = (0,lists/* namesOf */.eZ)((0,fleet_fleet/* allHosts */.FD)(decrypted.fleet)).filter((name) => !chosen.includes(name));
+    const hidesRoles = decrypted.hiddenBy.vault === 'roles';
+    const project = (0,inventory_editor_project/* withoutHosts */.a9)(decrypted, hidesRoles ? [] : others);
+    const access = await planAccess(project.fleet, session.io, spec.sshUser);
+    if ((hidesRoles && !spec.plansWithVault) || (isGenerated && access.sshUser !== spec.sshUser))
+        throw new errors/* UserError */.yo(`The workflow depends on encrypted ${hidesRoles ? 'roles' : 'logins'}, so nothing was changed. Run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init -J')}".`);
+    return { session, workflow: { ...drafted, project, access } };
 }
 
 // EXTERNAL MODULE: ./lib/adapters/os/wait.js
@@ -2836,20 +2941,22 @@ async function testWorkflow({ checkout, progress }, workflow, proposal, store, o
 
 
 
-async function setUp(session, github, workflow, paths, edits) {
+
+async function setUp(initial, github, drafted, paths, edits) {
+    let [session, workflow] = [initial, drafted];
     const { checkout, settings, options, progress } = session;
     const { names, spec, text } = workflow;
     const proposal = await planProposal(github, workflow, paths, edits);
-    if (proposal !== null)
-        rejectUnfinishedFiles(workflow, proposal);
     const store = new SecretStore(github, text, names);
     await progress.during(`Reading ${github.name}`, async () => {
-        if (/\b(?:secrets|vars)\./.test(text))
+        if (workflow.isProtected || /\b(?:secrets|vars)\./.test(text))
             await store.load(workflow.isProtected ? store.environment : null);
         if (workflow.isGenerated && (await github.lacksAction(spec.action)))
             throw new errors/* UserError */.yo(`GitHub does not have ${spec.action}. Push that commit, or name another with --action.`);
     });
     const grant = await planGrant(session, workflow, store);
+    if (proposal !== null)
+        rejectUnfinishedFiles(workflow, proposal);
     const placeOf = (name) => store.environmentFor(name) === null
         ? `${github.name}, for use by anyone with write access`
         : `the environment ${store.environment} of ${github.name}`;
@@ -2863,14 +2970,26 @@ async function setUp(session, github, workflow, paths, edits) {
         intents.push(ACCESS_TEST);
     if (intents.length === 0)
         return (0,print/* say */.c)('Nothing is left to set up.');
-    const doubts = [...listDoubts(workflow, options, github.isPrivate), ...keyReaderDoubts(workflow, store)];
-    if (proposal !== null)
-        doubts.push(...baseDoubts(session, github, proposal), ...proposal.commit.checks);
+    const findDoubts = () => [
+        ...listDoubts(workflow, options, github.isPrivate),
+        ...exposureDoubts(workflow, store),
+        ...(proposal === null ? [] : [...baseDoubts(session, github, proposal), ...proposal.commit.checks]),
+    ];
+    const asksFirst = grant.awaitsVaultPassword && !settings.dryRun;
+    const doubts = asksFirst ? [] : findDoubts();
     (0,print/* show */.W)([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
     if (settings.dryRun)
         return;
     const question = 'Continue? --dry-run shows the files, and --remove revokes the access.';
     await requireConfirmation(session, question, doubts.length === 0, 'changed');
+    if (asksFirst) {
+        ({ session, workflow } = await askForVaultPassword(session, workflow));
+        const remaining = findDoubts();
+        (0,print/* show */.W)(stepBlocks(remaining));
+        if (remaining.length > 0)
+            await requireConfirmation(session, 'Continue?', false, 'changed');
+    }
+    await checkLogins(session, workflow, store, grant);
     if (proposal !== null)
         switchToHead(checkout, proposal);
     checkout.write(edits);
@@ -2918,12 +3037,6 @@ function rejectSecrets({ refusal }) {
     if (refusal !== null)
         throw new errors/* UserError */.yo(`${refusal}\nNothing was changed. Correct that, and run this again.`);
 }
-function keyReaderDoubts({ project, names, isProtected }, store) {
-    const readers = isProtected ? listReadersOutside(project, store, names.keys.privateKey) : [];
-    if (readers.length === 0)
-        return [];
-    return [[`Only a job with this line gets the SSH key, so add it in ${(0,lists/* formatList */.ki)(readers)}:`, environmentLine(store)]];
-}
 function baseDoubts({ settings }, { defaultBranch }, { base, hasWorkflow }) {
     if (base === defaultBranch || hasWorkflow || settings.branch !== null)
         return [];
@@ -2957,7 +3070,6 @@ function reportHostProblems(workflow, outcomes) {
 // EXTERNAL MODULE: ./lib/adapters/git/refs.js
 var refs = __webpack_require__(17949);
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/choices.js
-
 
 
 
@@ -3005,7 +3117,7 @@ function withEarlierChoices(given, earlier) {
         kept.runsOn = runsOn;
     return { ...kept, ...given };
 }
-async function completeChoices(chosen, project, access, { settings, questions }, github, workflowPath) {
+async function completeChoices(chosen, project, access, { questions }, github, workflowPath) {
     const { checkout, inputs } = project;
     const branch = chosen.branch ?? github?.defaultBranch ?? checkout.defaultBranch();
     if (branch === null)
@@ -3013,7 +3125,6 @@ async function completeChoices(chosen, project, access, { settings, questions },
     const mesh = (0,workflow_network/* readMesh */.oH)(project);
     const directAddresses = directConnections(access.logins).map(({ host }) => host);
     const suggested = (0,workflow_network/* suggestNetwork */.N8)(directAddresses, mesh);
-    const passwords = choosePasswords(chosen, project, settings);
     const ownRunner = findOwnRunner(checkout.read(workflowPath) ?? '');
     const suggestOnTerminal = async () => {
         if (suggested !== 'self-hosted' || ownRunner !== undefined)
@@ -3024,12 +3135,10 @@ async function completeChoices(chosen, project, access, { settings, questions },
     const action = questions !== null && chosen.action === PLACEHOLDER_ACTION ? undefined : chosen.action;
     if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
         throw new errors/* UserError */.yo(`${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`);
-    const plansWithVault = settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault;
     return {
         network,
         runsOn: chosen.runsOn ?? (network === 'self-hosted' ? ownRunner : undefined),
         planRunsOn: chosen.planRunsOn,
-        sopsJobs: chooseSopsJobs(chosen, project),
         action: action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
         loginServer: mesh.loginServer,
         branch,
@@ -3041,25 +3150,25 @@ async function completeChoices(chosen, project, access, { settings, questions },
         },
         sshUser: access.sshUser,
         comment: chosen.comment ?? false,
-        passwords,
-        plansWithVault,
     };
 }
-function choosePasswords(chosen, project, settings) {
-    const passwords = new Set(chosen.passwords);
-    if (settings.vaultPassword !== null || logsInWithVault(project))
+
+;// CONCATENATED MODULE: ./lib/workstation/init/workflow/decryption.js
+
+function chooseDecryption(earlier, project, { vaultPassword, becomePassword }, { environment, isProtected }) {
+    const { hiddenBy, sops } = project;
+    const plansWith = (hidden, isKept = false) => hidden === 'roles' || (hidden === 'addresses' && environment === undefined) || (isKept && !isProtected);
+    const passwords = new Set(earlier.passwords);
+    if (vaultPassword !== null || earlier.plansWithVault || logsInWithVault(project))
         passwords.add('vault-password');
-    if (settings.becomePassword !== null)
+    if (becomePassword !== null)
         passwords.add('become-password');
-    return [...passwords].sort();
-}
-function chooseSopsJobs(chosen, { sops }) {
-    const keptJobs = sops.isLocked ? (chosen.sopsJobs ?? []) : [];
-    if (sops.plans || keptJobs.includes('plan'))
-        return ['plan', 'hosts'];
-    if (sops.connects || keptJobs.includes('hosts'))
-        return ['hosts'];
-    return [];
+    const keptJobs = sops.isLocked ? (earlier.sopsJobs ?? []) : [];
+    const sopsJobs = plansWith(hiddenBy.sops, keptJobs.includes('plan')) ? ['plan'] : [];
+    if (sopsJobs.length > 0 || sops.connects || keptJobs.includes('hosts'))
+        sopsJobs.push('hosts');
+    const plansWithVault = plansWith(hiddenBy.vault, vaultPassword === null && earlier.plansWithVault);
+    return { passwords: [...passwords].sort(), plansWithVault, sopsJobs };
 }
 function logsInWithVault({ fleet, inventory }) {
     const isVaulted = (host, name) => {
@@ -3085,6 +3194,7 @@ function logsInWithVault({ fleet, inventory }) {
 
 
 
+
 async function draftWorkflow(session, github, project, names, given) {
     const { io, checkout, options, questions } = session;
     const unwritable = [names.path, names.nightlyPath].find((path) => !checkout.isEditable(path));
@@ -3095,9 +3205,15 @@ async function draftWorkflow(session, github, project, names, given) {
     const chosen = withEarlierChoices(given, earlier);
     const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
     const choices = await completeChoices(chosen, project, access, session, github, names.path);
-    const isProtected = github !== null && (await github.requiresPullRequests(choices.branch));
+    const isProtected = github !== null && (await github.isProtected(choices.branch));
     const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
-    const spec = { ...choices, environment, pins: pinsIn(before ?? '') };
+    const spec = {
+        ...choices,
+        ...chooseDecryption(earlier, project, session.settings, { environment, isProtected }),
+        environment,
+        recordsDeployments: Boolean(github?.isEnterpriseServer || earlier.recordsDeployments),
+        pins: pinsIn(before ?? ''),
+    };
     const rendered = renderWorkflow(spec, names);
     const isCurrent = before !== null && withoutDigestLine(before) === withoutDigestLine(rendered);
     const edit = { path: names.path, before, after: isCurrent ? before : rendered };

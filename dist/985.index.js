@@ -12261,8 +12261,8 @@ function writesToken({ playbooks, unread, roles }, { sources }) {
 /* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71185);
 
 const DATASTORE = `${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREFIX */ .H3}datastore`;
-function setsEndpoint({ sources }) {
-    return _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENDPOINT_VARIABLES */ .ci.some((name) => !['', 'null'].includes(sources.get(name)?.value ?? ''));
+function setsEndpoint({ sources }, variables = _variables_js__WEBPACK_IMPORTED_MODULE_0__/* .ENDPOINT_VARIABLES */ .ci) {
+    return variables.some((name) => !['', 'null'].includes(sources.get(name)?.value ?? ''));
 }
 function isJoinAddressAssumed({ hosts }, host) {
     const isDeclared = (each) => Boolean(each.joinAddressVariable) ||
@@ -21145,7 +21145,8 @@ function assumedJoinNotes(facts, steps) {
     const host = cluster.hosts.find((each) => each.joinUrl !== null && (0,_core_fleet_topology_assumptions_js__WEBPACK_IMPORTED_MODULE_0__/* .isJoinAddressAssumed */ .T0)(cluster, each));
     if (host === undefined)
         return [];
-    const cause = `${(0,_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .joinVariablesOf */ .p5)(host).address} ${(0,_core_fleet_topology_assumptions_js__WEBPACK_IMPORTED_MODULE_0__/* .setsEndpoint */ .dG)(host) ? 'cannot be read' : 'is not in the inventory'}`;
+    const { address } = (0,_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .joinVariablesOf */ .p5)(host);
+    const cause = `${address} ${(0,_core_fleet_topology_assumptions_js__WEBPACK_IMPORTED_MODULE_0__/* .setsEndpoint */ .dG)(host, [address]) ? 'cannot be read' : 'is not in the inventory'}`;
     const outcome = base?.isEnabled === false ? '' : ' If nodes use a working virtual address, it is kept.';
     const message = `The join address ${host.joinUrl} is assumed, because ${cause}.${outcome}`;
     return [{ code: 'join-url', message, hosts: [], isBackground: true }];
@@ -30616,7 +30617,7 @@ function describeHowToApply(report, plan) {
             return listInstallationSteps(report, plan, added);
         return [adviseSeparatePullRequest(plan.cluster, added)];
     }
-    const prerequisite = describeMergePrerequisite(plan.cluster);
+    const prerequisite = describeMergePrerequisite(report, plan.cluster);
     if (plan.preview || (report.isDraft && prerequisite === null))
         return [duration];
     if (reportKind !== 'proposal')
@@ -30694,10 +30695,10 @@ function adviseSeparatePullRequest(cluster, added) {
 function formatHosts(changes) {
     return (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .formatList */ .ki)(changes.map(({ host }) => host));
 }
-function describeMergePrerequisite({ warnings, hosts }) {
+function describeMergePrerequisite({ isPullRequest }, { warnings, hosts }) {
     if (warnings.some(({ code }) => code === 'cannot-connect'))
         return 'Fix the connection settings';
-    const hasEncryptedAddress = hosts.some(({ connection }) => connection.isHostLocked);
+    const hasEncryptedAddress = !isPullRequest && hosts.some(({ connection }) => connection.isHostLocked);
     return hasEncryptedAddress ? 'Plan again with the Vault password or SOPS key' : null;
 }
 
@@ -47222,11 +47223,14 @@ var addresses = __webpack_require__(2180);
 var fleet_variables = __webpack_require__(71185);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/continuity.js
 var continuity = __webpack_require__(25726);
+// EXTERNAL MODULE: ./lib/core/inventory/value.js
+var inventory_value = __webpack_require__(19809);
 // EXTERNAL MODULE: ./lib/core/messages/option-names.js
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 ;// CONCATENATED MODULE: ./lib/core/fleet/diff/encrypted-edits.js
+
 
 
 
@@ -47247,7 +47251,9 @@ function encryptedEdits({ after, kept, baseInventory, inventory }, changed) {
 function listLocked(inventory, host) {
     const inline = fleet_variables/* ADDRESS_VARIABLES */.P1.flatMap((name) => {
         const origin = inventory.resolve(host, name)?.kind === 'unresolved' ? inventory.inlineVaultOf(host, name) : null;
-        return origin?.file ? { file: origin.file, text: JSON.stringify(origin.written) } : [];
+        return origin?.file && origin.written instanceof inventory_value/* Vaulted */.CT
+            ? { file: origin.file, text: origin.written.envelope }
+            : [];
     });
     return [...inventory.lockedFilesOf(host), ...inline];
 }
@@ -47310,8 +47316,6 @@ function lostFirstServerFlags(edit) {
 
 // EXTERNAL MODULE: ./lib/core/inventory/inventory.js + 2 modules
 var inventory_inventory = __webpack_require__(98695);
-// EXTERNAL MODULE: ./lib/core/inventory/value.js
-var inventory_value = __webpack_require__(19809);
 // EXTERNAL MODULE: ./lib/core/text/secret-names.js
 var secret_names = __webpack_require__(37818);
 // EXTERNAL MODULE: ./lib/core/fleet/host-aliases.js

@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { WORKFLOW_PATH } from '#workstation/init/workflow/render-workflow.js';
 import { type ActOptions, runAct } from '../helpers/act.js';
 import {
   type ActionEvent,
@@ -13,6 +14,7 @@ import { Sshd } from '../helpers/sshd.js';
 import { TestUser } from '../helpers/test-user.js';
 import { UnreachableFleet } from '../helpers/unreachable-fleet.js';
 import { Workstation } from '../helpers/workstation.js';
+import { draftFor } from '../workstation/init/workflow/draft-for.js';
 
 // act runs the workflows of init and the README unchanged. git, the GitHub API and sshd listen on loopback.
 // The SSH account rejects every command: a logged command proves that the key and the host keys reached the action.
@@ -149,6 +151,20 @@ test.each<[string, string, () => ActionEvent, Partial<ActOptions>]>([
     { name: expect.stringContaining(`fleet-role ${mode}`), headSha: commits.move, conclusion: 'failure', summary },
   ]);
   expect(await sshd.commands('127.0.0.3')).not.toEqual([]);
+});
+
+test("a protected branch's workflow, as init writes it for an Enterprise Server, plans and applies", async () => {
+  const owner = await Workstation.create();
+  onTestFinished(() => owner.close());
+  await owner.commit({ [WORKFLOW_PATH]: await draftFor({ rules: ['update'] }, { server: 'github.example.org' }) });
+  await owner.git('remote', 'add', 'origin', fleet.repository.dir);
+  const options = { checkout: owner.repository };
+  await act(pushEvent({ before: commits.base, after: commits.move }), options);
+  await act(await openPullRequest('octo/fleet'), options);
+  expect(fleet.github.checkRuns).toMatchObject([
+    { name: 'fleet-role apply inventory.yml', summary: expect.stringContaining(REJECTION) },
+    { name: 'fleet-role plan inventory.yml', conclusion: 'success' },
+  ]);
 });
 
 test('a dispatch of purge-keys logs in only if confirm names the cluster', async () => {

@@ -105,6 +105,27 @@ const SETUP: readonly Mutation[] = [
     test: { file: 'test/workstation/init/access/grant-access.test.ts', name: 'changes no host' },
   },
   {
+    name: 'init: a new key is made although a login cannot be read',
+    file: 'src/workstation/init/access/grant-access.ts',
+    from: 'if (unread.length > 0)',
+    to: 'if (false)',
+    test: { file: 'test/workstation/init/access/grant-access.test.ts', name: 'cannot be read' },
+  },
+  {
+    name: 'init: a classic rule is no protection',
+    file: 'src/workstation/environment/github-cli.ts',
+    from: 'details.protection?.enabled !== false',
+    to: 'false',
+    test: { file: 'test/workstation/init/workflow/draft-workflow.test.ts', name: 'agree on whether' },
+  },
+  {
+    name: 'init: an encrypted address gives every writer the key',
+    file: 'src/workstation/init/workflow/decryption.ts',
+    from: ' && environment === undefined',
+    to: '',
+    test: { file: 'test/workstation/init/workflow/draft-workflow.test.ts', name: 'plan gets the key' },
+  },
+  {
     name: 'init: a secret in an unpushed commit is published',
     file: 'src/workstation/init/pull-request/commit.ts',
     from: 'workflow === null ? [] : listUnpushed(checkout)',

@@ -1,4 +1,5 @@
 import type { Inventory } from '#core/inventory/inventory.js';
+import { Vaulted } from '#core/inventory/value.js';
 import { commandFor } from '#core/messages/option-names.js';
 import type { Warning } from '#core/messages/problem.js';
 import { listNames } from '#core/text/lists.js';
@@ -29,7 +30,9 @@ export function encryptedEdits(
 function listLocked(inventory: Inventory, host: string): readonly { readonly file: string; readonly text: string }[] {
   const inline = ADDRESS_VARIABLES.flatMap((name) => {
     const origin = inventory.resolve(host, name)?.kind === 'unresolved' ? inventory.inlineVaultOf(host, name) : null;
-    return origin?.file ? { file: origin.file, text: JSON.stringify(origin.written) } : [];
+    return origin?.file && origin.written instanceof Vaulted
+      ? { file: origin.file, text: origin.written.envelope }
+      : [];
   });
   return [...inventory.lockedFilesOf(host), ...inline];
 }

@@ -5,8 +5,8 @@ import { ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
 
 export const DATASTORE = `${PREFIX}datastore`;
 
-export function setsEndpoint({ sources }: Host): boolean {
-  return ENDPOINT_VARIABLES.some((name) => !['', 'null'].includes(sources.get(name)?.value ?? ''));
+export function setsEndpoint({ sources }: Host, variables: readonly string[] = ENDPOINT_VARIABLES): boolean {
+  return variables.some((name) => !['', 'null'].includes(sources.get(name)?.value ?? ''));
 }
 
 /**

@@ -101,7 +101,8 @@ export function assumedJoinNotes(facts: Facts, steps: readonly Step[]): readonly
   const { cluster, base } = facts.state.desired;
   const host = cluster.hosts.find((each) => each.joinUrl !== null && isJoinAddressAssumed(cluster, each));
   if (host === undefined) return [];
-  const cause = `${joinVariablesOf(host).address} ${setsEndpoint(host) ? 'cannot be read' : 'is not in the inventory'}`;
+  const { address } = joinVariablesOf(host);
+  const cause = `${address} ${setsEndpoint(host, [address]) ? 'cannot be read' : 'is not in the inventory'}`;
   // An adoption has its own note on the URLs that are kept.
   const outcome = base?.isEnabled === false ? '' : ' If nodes use a working virtual address, it is kept.';
   const message = `The join address ${host.joinUrl} is assumed, because ${cause}.${outcome}`;

@@ -33,7 +33,7 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): readon
   }
 
   // The notice of a preview says what to do, and so does the command that shows a draft.
-  const prerequisite = describeMergePrerequisite(plan.cluster);
+  const prerequisite = describeMergePrerequisite(report, plan.cluster);
   if (plan.preview || (report.isDraft && prerequisite === null)) return [duration];
   if (reportKind !== 'proposal') return [`${NOTHING_CHANGED} ${duration}`];
   const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
@@ -127,10 +127,10 @@ function formatHosts(changes: readonly Change[]): string {
 }
 
 /** What the operator must do before merging, as the start of a sentence; null if there is nothing. */
-function describeMergePrerequisite({ warnings, hosts }: Cluster): string | null {
+function describeMergePrerequisite({ isPullRequest }: RunReport, { warnings, hosts }: Cluster): string | null {
   if (warnings.some(({ code }) => code === 'cannot-connect')) return 'Fix the connection settings';
   // Join URLs and the identity of hosts depend on addresses, so an encrypted address leaves the plan in doubt. An
-  // encrypted user or password does not.
-  const hasEncryptedAddress = hosts.some(({ connection }) => connection.isHostLocked);
+  // encrypted user or password does not. A pull request's job must not get the key for that, and warns of an edit.
+  const hasEncryptedAddress = !isPullRequest && hosts.some(({ connection }) => connection.isHostLocked);
   return hasEncryptedAddress ? 'Plan again with the Vault password or SOPS key' : null;
 }

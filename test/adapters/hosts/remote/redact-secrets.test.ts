@@ -102,6 +102,7 @@ test.each([
   'cat: /srv/token: No such file or directory',
   'write /srv/node/password: no space left on device',
   'sudo: a password is required',
+  'assertion failed: key == other',
   'failed to validate token: CA cert validation failed',
   'unable to load the private key: x509: malformed certificate',
   'Unable to authenticate the request: invalid bearer token',
@@ -116,6 +117,7 @@ test.each([
 test.each([
   ['-', ''],
   ['--key', ''],
+  ['key   ', ''],
   ['K10', ''],
   ['://a:', ''],
   ['://a:1/@sha256:', ''],

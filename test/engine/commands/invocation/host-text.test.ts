@@ -19,6 +19,13 @@ const VAULT = {
   backup_password: 'quokkaBilbyDunnartPotoroo',
   mirror_password: 'Wv3 "echidna" Xj8 bandicoot',
 };
+/** Values of which a host quotes only one word. */
+const [IN_FILE, IN_FLAGS, IN_JSON] = ['Xk29fQp1mZ77', 'Tr4vBn8sLe2Qw6', 'Jd5hYc3uPo9Gk1'];
+const COMPOUND = {
+  registries_config_yaml: `configs:\n  mirror.example.org:\n    auth:\n      password: "${IN_FILE}"\n`,
+  backup_flags: `--verbose --account=${IN_FLAGS} --retries 3`,
+  backup_login: `{"user":"robot","token":"${IN_JSON}"}`,
+};
 const TOKEN = 'Hn5remembered0Pq2Lw8Ty';
 const RED = '\x1b[31m';
 const PLAIN = '\x1b[0m';
@@ -27,6 +34,12 @@ const PLAIN = '\x1b[0m';
 const SECRETS: readonly (readonly [string, string?, string?])[] = [
   ...Object.values(VAULT).map((value) => [value] as const),
   [TOKEN],
+  [IN_FILE],
+  [IN_FLAGS],
+  [IN_JSON],
+  ['Ia7loopItem3Vd0Sx', "item={'name': 'registry', 'password': '", "'}"],
+  ['Om2tomlLine8Fh5Ze', 'password = "', '"'],
+  ['Ue9aligned4Kb6Wr1', "auth_key    = '", "'"],
   ['Lb6labelled1Mc9Rd', `${RED}token${PLAIN}=`],
   ['Ab3kF7uE/x9Tq+Lm2Vs==', 'https://robot:', '@registry.example.org'],
   ['80417263/Gy4Nf6Bw', '"https://robot:', '@registry.example.org/app@sha256:0a"'],
@@ -54,7 +67,7 @@ const files = useRunnerFiles();
 
 test("no output has eight characters of a secret in a host's long, coloured line", async () => {
   const session = await adopted(MACS);
-  const variables = JSON.stringify(VAULT);
+  const variables = JSON.stringify({ ...VAULT, ...COMPOUND });
   session.shell('mkdir -p host_vars');
   writeFileSync(session.pathOf('host_vars/mini2.yml'), new Vault({ password: PASSWORD }).encryptSync(variables));
   session.commit();

@@ -25,7 +25,7 @@ const answering = (answer: boolean) => ({ confirm: vi.fn(async () => answer) });
  * @param lists the secrets and variables by their path in GitHub's API.
  * @param files each host's authorized_keys.
  */
-async function grant(lists, questions, files: readonly (string | null)[] = [line(KEY)]) {
+async function grant(lists, questions, files: readonly (string | null)[] = [line(KEY)], unread = []) {
   const root = await temporaryFolder('hosts');
   onTestFinished(() => {
     vi.restoreAllMocks();
@@ -57,7 +57,7 @@ async function grant(lists, questions, files: readonly (string | null)[] = [line
     setSecret: async () => {},
   };
   const store = await new SecretStore(github, WORKFLOW, names).load();
-  const workflow = { project: PROJECT, names, text: WORKFLOW, access: { logins, unread: [] } };
+  const workflow = { project: PROJECT, names, text: WORKFLOW, access: { logins, unread } };
   const session = { questions, settings: { parallelism: 1 }, io: {}, progress: { during: (_, work) => work() } };
   const result = await planGrant(session, workflow, store)
     .then((planned) => grantAccess(session, workflow, store, planned).then(() => planned.key))
@@ -89,6 +89,18 @@ describe.each([
 
 test('the first key needs no question', async () => {
   expect((await grant({}, { confirm: expect.unreachable }, [''])).result).toBe('new');
+});
+
+test.each([
+  ['a first key', {}],
+  ['a stored key that no other host has', PROTECTED],
+])('a host whose login cannot be read stops %s', async (_, lists) => {
+  const { result, files, newKey } = await grant(lists, answering(true), [''], ['The user of n2 is encrypted.']);
+  expect([result, files, newKey]).toEqual([
+    expect.stringMatching(/n2 is encrypted.*nothing was changed/s),
+    [''],
+    undefined,
+  ]);
 });
 
 test.each(['octo/fleet', 'octo/earlier'])('a new host gets the key that another has for %s', async (repository) => {

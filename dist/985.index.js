@@ -58153,6 +58153,8 @@ function listGroupAndHostNames({ fleet, inventory }) {
     return [...groups.map(({ name }) => name), ...(inventory?.groups.hosts.keys() ?? [])];
 }
 function cutAfterEachMatch(path, anyValue) {
+    if (path.search(anyValue) < 0)
+        return [];
     return [...path.matchAll(anyValue)].map((match) => {
         const nextSlash = path.indexOf('/', match.index + match[0].length);
         return nextSlash < 0 ? path : path.slice(0, nextSlash);
@@ -58213,15 +58215,15 @@ function listSpellings(value) {
 }
 function buildPattern(texts) {
     const longestFirst = [...texts].sort((a, b) => b.length - a.length);
-    return new RegExp(longestFirst.map(toAlternative).join('|'), 'gi');
+    const byStart = Map.groupBy(longestFirst, (text) => (/^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : ''));
+    return new RegExp([...byStart].map(([start, group]) => `${start}(?:${group.map(toAlternative).join('|')})`).join('|'), 'gi');
 }
 function toAlternative(text) {
     const escaped = RegExp.escape(text.slice(0, MAX_SPELLING_LENGTH));
     if (text.length >= MAX_SPELLING_LENGTH)
         return `${escaped}.*`;
-    const startOfWord = /^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : '';
     const endOfWord = /[a-z\d]$/.test(text) ? '(?![a-z\\d])' : '';
-    return startOfWord + escaped + endOfWord;
+    return escaped + endOfWord;
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/revisions/secrets/confidential.js

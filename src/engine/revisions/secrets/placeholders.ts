@@ -77,13 +77,17 @@ function listSpellings(value: string): readonly string[] {
 /** Matches the longest of these texts, in any case, unless it is only part of a word. */
 function buildPattern(texts: Iterable<string>): RegExp {
   const longestFirst = [...texts].sort((a, b) => b.length - a.length);
-  return new RegExp(longestFirst.map(toAlternative).join('|'), 'gi');
+  // An encrypted certificate bundle gives thousands of texts, so the start of a word is checked once for all of them.
+  const byStart = Map.groupBy(longestFirst, (text) => (/^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : ''));
+  return new RegExp(
+    [...byStart].map(([start, group]) => `${start}(?:${group.map(toAlternative).join('|')})`).join('|'),
+    'gi',
+  );
 }
 
 function toAlternative(text: string): string {
   const escaped = RegExp.escape(text.slice(0, MAX_SPELLING_LENGTH));
   if (text.length >= MAX_SPELLING_LENGTH) return `${escaped}.*`;
-  const startOfWord = /^[a-z\d]/.test(text) ? '(?<![a-z\\d])' : '';
   const endOfWord = /[a-z\d]$/.test(text) ? '(?![a-z\\d])' : '';
-  return startOfWord + escaped + endOfWord;
+  return escaped + endOfWord;
 }

@@ -74,6 +74,8 @@ function listGroupAndHostNames({ fleet, inventory }: Reading): readonly string[]
  * of files thus adds only one public text.
  */
 function cutAfterEachMatch(path: string, anyValue: RegExp): readonly string[] {
+  // `matchAll` copies the pattern, which is slow if that is large.
+  if (path.search(anyValue) < 0) return [];
   return [...path.matchAll(anyValue)].map((match) => {
     const nextSlash = path.indexOf('/', match.index + match[0].length);
     return nextSlash < 0 ? path : path.slice(0, nextSlash);

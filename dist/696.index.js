@@ -2670,8 +2670,10 @@ function requireAllHosts(outcomes, consequence) {
 function describeGrant(grant, { access, names, spec, text }, placeOf) {
     const { privateKey } = names.keys;
     const secrets = [...(grant.key === 'new' ? [privateKey] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
-    const users = (0,lists/* formatList */.ki)([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
-    const hosts = access.unread.length > 0 && grant.key === 'new' ? 'every host' : (0,sentences/* count */.U9)(access.logins.length, 'host');
+    const named = [...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))];
+    const isKnown = named.length > 0 && access.unread.length === 0 && !grant.awaitsVaultPassword;
+    const users = isKnown ? (0,lists/* formatList */.ki)(named) : 'the SSH user';
+    const hosts = isKnown ? (0,sentences/* count */.U9)(access.logins.length, 'host') : 'every host';
     const lines = [];
     if (grant.newEnvironment !== null)
         lines.push(`create the environment ${grant.newEnvironment}, which only workflows on ${spec.branch} can use`);

@@ -133,7 +133,8 @@ describe.each([
       );
       await push({ 'host_vars/n2.yml': ROLE });
     }
-    await init('', kind === 'plain' ? [ENTER] : [ENTER, VAULT]);
+    const output = await init('', kind === 'plain' ? [ENTER] : [ENTER, VAULT]);
+    expect(output).toMatch(/authorized_keys of (?:.* on 2 hosts|the SSH user on every host), and revoke/);
     expect([openSecrets(), await opened(oldKey), await opened()]).toEqual([[], [false, false], [true, true]]);
     await mergeAndPull();
     expect(await init('', [YES])).toContain('The access test passed on main');

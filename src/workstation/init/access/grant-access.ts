@@ -145,9 +145,10 @@ export function describeGrant(
 ): readonly string[] {
   const { privateKey } = names.keys;
   const secrets = [...(grant.key === 'new' ? [privateKey] : []), ...namesOf(grant.credentials)];
-  const users =
-    formatList([...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))]) || 'the SSH user';
-  const hosts = access.unread.length > 0 && grant.key === 'new' ? 'every host' : count(access.logins.length, 'host');
+  const named = [...new Set(access.logins.flatMap(({ connection }) => connection.user ?? []))];
+  const isKnown = named.length > 0 && access.unread.length === 0 && !grant.awaitsVaultPassword;
+  const users = isKnown ? formatList(named) : 'the SSH user';
+  const hosts = isKnown ? count(access.logins.length, 'host') : 'every host';
   const lines: string[] = [];
   if (grant.newEnvironment !== null)
     lines.push(`create the environment ${grant.newEnvironment}, which only workflows on ${spec.branch} can use`);

@@ -242,12 +242,12 @@ class VariableReader {
     locked = [];
     #inventory;
     #fallback;
-    #dispensable;
-    constructor(inventory, host, fallback, dispensable = []) {
+    #ignored;
+    constructor(inventory, host, fallback, ignored = []) {
         this.#inventory = inventory;
         this.host = host;
         this.#fallback = fallback;
-        this.#dispensable = dispensable;
+        this.#ignored = ignored;
     }
     nameOf(...names) {
         return names.find((name) => this.isSet(name)) ?? names[0] ?? '';
@@ -265,6 +265,8 @@ class VariableReader {
         return variable === undefined ? this.#fallback : { file: variable.file, line: variable.line };
     }
     value(name) {
+        if (this.#ignored.includes(name))
+            return undefined;
         const resolved = this.#inventory.resolve(this.host, name);
         if (resolved?.kind === 'unresolved')
             this.#unresolved(resolved);
@@ -355,8 +357,6 @@ class VariableReader {
         this.problem(code, name, `${name} of ${this.host} ${fault}. Set it to ${accepted}.`);
     }
     #unresolved({ name, why, code, isLocked }) {
-        if (isLocked && this.#dispensable.includes(name))
-            return;
         const message = code === 'unresolved-template'
             ? `${name} of ${this.host} is a template that ${why}.${isLocked ? '' : ' Replace it with a literal value.'}`
             : `${name} of ${this.host} ${why}.`;

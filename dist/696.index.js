@@ -1901,7 +1901,7 @@ function listDoubts(workflow, options, isPrivate = true) {
     for (const warning of access.warnings)
         steps.push([`${warning} Then run init again.`]);
     if (!('ssh-user' in options))
-        steps.push(...assumedUserSteps(project, spec));
+        steps.push(...assumedUserSteps(project, access.sshUser));
     return [...steps, ...routeDoubts(workflow, isPrivate)];
 }
 function stepsAfterFiles({ options }, workflow, commit) {
@@ -1978,7 +1978,7 @@ function actionSteps({ spec, names, text }) {
         fix = `Push commit ${ref.slice(0, 12)} to ${repository}, or run init again with --action and any pushed commit. The workflow uses that commit, but your clone of fleet-role shows it on no branch of origin. `;
     return [[fix + actionAccessAdvice(spec)]];
 }
-function assumedUserSteps({ inventory }, { sshUser }) {
+function assumedUserSteps({ inventory }, sshUser) {
     const fixes = [];
     if (inventory.locked.size > 0)
         fixes.push(`If another user is set in ${(0,lists/* formatList */.ki)([...inventory.locked])}, run init again with -J.`);
@@ -2763,16 +2763,15 @@ async function connectHosts(session, { access: { logins }, names, text: workflow
     return outcomes;
 }
 async function storeCredentials({ progress, settings }, workflow, store, { key, hasEarlierKey, credentials }) {
-    const isNew = ({ name }) => !store.hasOpenCopy(name);
-    if ((key === 'new' && !hasEarlierKey) || credentials.some((each) => each.source && isNew(each)))
+    const moved = (0,lists/* namesOf */.eZ)(credentials).filter((name) => store.hasOpenCopy(name));
+    const sourceOf = ({ name, source }) => (source && !moved.includes(name) ? [source] : []);
+    if ((key === 'new' && !hasEarlierKey) || credentials.flatMap(sourceOf).length > 0)
         (0,print/* show */.W)(stepBlocks(policySteps(workflow)));
+    if (moved.length > 0)
+        (0,print/* say */.c)(`Every writer has been able to read ${(0,lists/* formatList */.ki)(moved, Infinity)}. To change a secret instead of entering it again, see ${(0,manual/* manualLink */.RV)('docs/guide/github.md#protect-the-ssh-key')}.`);
     for (const credential of credentials) {
-        const { name, isVariable, setting, source } = credential;
-        const again = [
-            `GitHub cannot copy ${name}, so enter it again. If you no longer have it, see ${(0,manual/* manualLink */.RV)('docs/guide/github.md#protect-the-ssh-key')}.`,
-        ];
-        if (source !== undefined)
-            (0,print/* show */.W)(stepBlocks([isNew(credential) ? source : again]));
+        const { name, isVariable, setting } = credential;
+        (0,print/* show */.W)(stepBlocks(sourceOf(credential)));
         const value = (setting && settings[setting]) ?? (await askFor(credential));
         const write = () => (isVariable ? store.setVariable(name, value) : store.setSecret(name, value));
         await progress.during(`Storing ${name}`, write, `Stored ${name}`);
@@ -3137,6 +3136,7 @@ async function completeChoices(chosen, project, access, { questions }, github, w
     const action = questions !== null && chosen.action === PLACEHOLDER_ACTION ? undefined : chosen.action;
     if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
         throw new errors/* UserError */.yo(`${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`);
+    const mayHideUsers = chosen.passwords?.includes('vault-password') && project.inventory.locked.size > 0;
     return {
         network,
         runsOn: chosen.runsOn ?? (network === 'self-hosted' ? ownRunner : undefined),
@@ -3150,7 +3150,7 @@ async function completeChoices(chosen, project, access, { questions }, github, w
             'playbook-dir': inputs.playbookDir ?? '',
             'cluster-groups': inputs.clusterGroups.join(','),
         },
-        sshUser: access.sshUser,
+        sshUser: mayHideUsers ? (chosen.sshUser ?? null) : access.sshUser,
         comment: chosen.comment ?? false,
     };
 }

@@ -12328,6 +12328,8 @@ var host_aliases = __webpack_require__(4049);
 var join_urls = __webpack_require__(11457);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
 var collection_override = __webpack_require__(85019);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
+var collection_settings = __webpack_require__(1610);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/token.js
 var token = __webpack_require__(97237);
 // EXTERNAL MODULE: ./lib/core/fleet/variable-reader.js
@@ -12338,8 +12340,6 @@ var variables = __webpack_require__(71185);
 var topology_connection = __webpack_require__(20442);
 // EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
 var k3s_version = __webpack_require__(3126);
-// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
-var collection_settings = __webpack_require__(1610);
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
 // EXTERNAL MODULE: ./lib/core/inventory/value.js
@@ -12772,11 +12772,18 @@ function readProvisioning(inventory, reader, tool) {
 
 
 
+
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
-function declareHost(inventory, member, tool, isKeylessByDesign) {
+function declareHost(inventory, member, tool, keyless) {
     const { name, location } = member;
-    const reader = new variable_reader/* VariableReader */.Wd(inventory, name, location, isKeylessByDesign ? variables/* ADDRESS_VARIABLES */.P1 : []);
-    const connectionReader = new variable_reader/* VariableReader */.Wd(inventory, name, location);
+    const unknown = keyless.unknownAddresses?.get(name) ?? [];
+    const isLocked = (variable) => {
+        const resolved = inventory.resolve(name, variable);
+        return resolved?.kind === 'unresolved' && resolved.isLocked;
+    };
+    const ignored = keyless.isKeylessByDesign ? [...unknown, ...variables/* ADDRESS_VARIABLES */.P1.filter(isLocked)] : [];
+    const reader = new variable_reader/* VariableReader */.Wd(inventory, name, location, ignored);
+    const connectionReader = new variable_reader/* VariableReader */.Wd(inventory, name, location, unknown);
     const lenientReader = new variable_reader/* VariableReader */.Wd(inventory, name, location);
     const isGroupsLayout = member.role !== null;
     const connection = (0,topology_connection/* readConnection */.dC)(connectionReader);
@@ -12819,7 +12826,7 @@ function declareHost(inventory, member, tool, isKeylessByDesign) {
             endpoint,
             endpointVariable: reader.nameOf(...variables/* ENDPOINT_VARIABLES */.ci),
             listenPort: k3s['https-listen-port'],
-            tlsSans: readTlsSans(reader),
+            tlsSans: ignored.includes(collection_settings/* TLS_SANS */.Iv) ? [address] : readTlsSans(reader),
             lostHosts: reader.texts(variables/* LOST_HOSTS */.jA) ?? [],
             settings: readClusterSettings(reader, datastore ?? 'etcd'),
             declaresDatastore: datastore !== null || hasEtcd || !isGroupsLayout,
@@ -13225,7 +13232,6 @@ function undeclaredEndpoint(shared) {
 
 const MAX_HOSTS = 1000;
 function declareClusters(inventory, inputs) {
-    const { isKeylessByDesign = false } = inputs;
     const found = (0,find_clusters/* findClusters */.l)(inventory, inputs);
     const encrypted = (0,validate/* mergeByLocation */.D)(encryptedRoleProblems(inventory));
     if (found.length === 0 && encrypted.length > 0) {
@@ -13234,15 +13240,15 @@ function declareClusters(inventory, inputs) {
     const declared = found.map((cluster) => {
         const members = cluster.members.length > MAX_HOSTS ? [] : cluster.members;
         const tool = recogniseTool(inventory, members);
-        const hosts = members.map((member) => declareHost(inventory, member, tool, isKeylessByDesign));
+        const hosts = members.map((member) => declareHost(inventory, member, tool, inputs));
         return { cluster, hosts: withAgentServers(inventory, hosts) };
     });
     const shared = sharedHostProblems(declared);
     const findings = { encrypted, shared, all: inputs.clusterGroups.length > 0 ? [] : found };
-    const clusters = declared.map((each) => buildCluster(inventory, each, findings, isKeylessByDesign));
+    const clusters = declared.map((each) => buildCluster(inventory, each, findings, inputs));
     return { clusters, isCertain: found.some(({ isCertain }) => isCertain) };
 }
-function buildCluster(inventory, { cluster, hosts }, findings, isKeylessByDesign) {
+function buildCluster(inventory, { cluster, hosts }, findings, { isKeylessByDesign }) {
     const variableProblems = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
     const unrelated = inventory.skipped
         .filter((entry) => isUnrelated(inventory, cluster, entry))
@@ -47239,7 +47245,7 @@ function encryptedEdits({ after, kept, baseInventory, inventory }, changed) {
     const edited = new Set(changed);
     const files = after.hosts.flatMap(({ name }) => {
         const [from, to] = [listLocked(baseInventory, previous.get(name) ?? name), listLocked(inventory, name)];
-        if (from.length === to.length && from.every(({ text }, index) => text === to[index]?.text))
+        if (hasSameTexts(from, to))
             return [];
         return [...to, ...from].map(({ file }) => file).filter((file) => edited.has(file));
     });
@@ -47247,6 +47253,23 @@ function encryptedEdits({ after, kept, baseInventory, inventory }, changed) {
         return [];
     const message = `This edit changes ${(0,lists/* listNames */.Zv)([...new Set(files)])}, which could not be decrypted, so it may change roles or addresses that this plan does not show. To see them, run ${(0,option_names/* commandFor */.Fw)('plan')} with the Vault password or SOPS key.`;
     return [{ code: 'encrypted-edit', message, file: files[0], line: null, hosts: [] }];
+}
+function findUnknownAddresses(base, head) {
+    const unknown = new Map();
+    for (const host of head.groups.namesOf('all')) {
+        if (!base.groups.hosts.has(host) || hasSameTexts(listLocked(base, host), listLocked(head, host)))
+            continue;
+        const valuesOf = (name) => [base, head]
+            .map((inventory) => inventory.resolve(host, name))
+            .map((each) => (each?.kind === 'known' ? JSON.stringify(each.value) : null));
+        const differing = fleet_variables/* ADDRESS_VARIABLES */.P1.filter((name) => new Set(valuesOf(name)).size > 1);
+        if (differing.some((name) => valuesOf(name).includes(null)))
+            unknown.set(host, differing);
+    }
+    return unknown;
+}
+function hasSameTexts(from, to) {
+    return from.length === to.length && from.every(({ text }, index) => text === to[index]?.text);
 }
 function listLocked(inventory, host) {
     const inline = fleet_variables/* ADDRESS_VARIABLES */.P1.flatMap((name) => {
@@ -48147,7 +48170,7 @@ async function findUnreadFileOfBase(after, { base, head, inputs, isEdited }) {
     return file !== undefined && isEdited(file) && !staysEncrypted ? file : undefined;
 }
 async function examineEdit(from, to, sides) {
-    const vanished = listVanished(from, sides.from.inventory, sides.to.inventory);
+    const vanished = listVanished(from, sides.from.inventory, sides.to.inventory).filter(({ host, name }) => !sides.inputs.unknownAddresses?.get(host)?.includes(name));
     return vanished.length > 0 && differsForApply(from, to) ? findSuspect({ ...sides, vanished }) : undefined;
 }
 function describeSuspect(suspect, head, inputs) {
@@ -48280,7 +48303,9 @@ async function withoutLineEndingChanges(changed, commit, workTree) {
 
 
 
-async function readFleets(repository, { requested, files, ignoredInventory, base, newerCommits }, settings, mask, sops, audience = 'others') {
+
+async function readFleets(repository, commits, settings, mask, sops, audience = 'others') {
+    const { requested, files, ignoredInventory, base, newerCommits } = commits;
     const reader = new fleet_reader/* FleetReader */.Gq(repository, settings, mask, sops, audience);
     const at = (commit) => readAsBase(reader, commit, ignoredInventory);
     const { commit, unreadable, pullRequest } = base;
@@ -48290,6 +48315,11 @@ async function readFleets(repository, { requested, files, ignoredInventory, base
     if (before.commit !== null) {
         atBase = await reader.readEarlierCommit(before.commit);
         before = await at(before.commit);
+    }
+    if (settings.isKeylessByDesign && settings.unknownAddresses === undefined && atBase?.inventory && atHead.inventory) {
+        const unknownAddresses = findUnknownAddresses(atBase.inventory, atHead.inventory);
+        if (unknownAddresses.size > 0)
+            return readFleets(repository, commits, { ...settings, unknownAddresses }, mask, sops, audience);
     }
     let testMerge = null;
     let movedBase = null;

@@ -168,6 +168,18 @@ describe('once main is protected', () => {
     expect(origin.github.checkRuns.at(-1).summary).not.toMatch(/encrypted|password/);
   });
 
+  test('the key is replaced as the guide says, and no user is assumed for a host whose user is encrypted', async () => {
+    protect();
+    await push(hide('ansible_user', false));
+    await init(`${PUBLIC} -J`, [VAULT, ENTER]);
+    await mergeAndPull();
+    const { secrets } = github.protection.environments.get('fleet');
+    const oldKey = secrets.get('FLEET_SSH_KEY');
+    secrets.delete('FLEET_SSH_KEY');
+    await init('', [ENTER, VAULT]);
+    expect([github.pulls.length, await opened(oldKey), await opened()]).toEqual([1, [false, false], [true, true]]);
+  });
+
   test('an owner may agree to leave the Vault password with the plan of encrypted roles, but no other secret', async () => {
     await setUpOnOpenBranch(INVENTORIES['an encrypted role']());
     protect();

@@ -18,17 +18,17 @@ export class VariableReader {
   readonly locked: VariableProblem[] = [];
   readonly #inventory: Inventory;
   readonly #fallback: SourceLocation;
-  readonly #dispensable: readonly string[];
+  readonly #ignored: readonly string[];
 
   /**
    * @param fallback the host's inventory entry, used for problems that have no location of their own.
-   * @param dispensable the variables that count as unset if this run cannot decrypt them.
+   * @param ignored the variables whose values are not read.
    */
-  constructor(inventory: Inventory, host: string, fallback: SourceLocation, dispensable: readonly string[] = []) {
+  constructor(inventory: Inventory, host: string, fallback: SourceLocation, ignored: readonly string[] = []) {
     this.#inventory = inventory;
     this.host = host;
     this.#fallback = fallback;
-    this.#dispensable = dispensable;
+    this.#ignored = ignored;
   }
 
   /** The first of these variables that is set. Defaults to the first name. */
@@ -55,6 +55,7 @@ export class VariableReader {
 
   /** Returns undefined if the variable is unset or unresolvable. The latter also records a problem. */
   value(name: string): Value | undefined {
+    if (this.#ignored.includes(name)) return undefined;
     const resolved = this.#inventory.resolve(this.host, name);
     if (resolved?.kind === 'unresolved') this.#unresolved(resolved);
     if (resolved?.kind !== 'known' || resolved.value === null || resolved.value === '') return undefined;
@@ -148,7 +149,6 @@ export class VariableReader {
   }
 
   #unresolved({ name, why, code, isLocked }: Resolved & { kind: 'unresolved' }): void {
-    if (isLocked && this.#dispensable.includes(name)) return;
     const message =
       code === 'unresolved-template'
         ? `${name} of ${this.host} is a template that ${why}.${isLocked ? '' : ' Replace it with a literal value.'}`

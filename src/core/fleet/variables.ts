@@ -93,7 +93,7 @@ export const ENDPOINT_VARIABLES = [
   'k3s_control_node_address',
 ];
 
-/** The variables that say where nodes reach each other. No role depends on them. */
+/** The variables that say where nodes reach each other. */
 export const ADDRESS_VARIABLES = [
   ...['node_address', 'tailnet_domain', 'server_url', 'tls_sans', 'api_port'].map((short) => PREFIX + short),
   ...ENDPOINT_VARIABLES,

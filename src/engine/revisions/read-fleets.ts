@@ -4,6 +4,7 @@
 import { CommitError, type Repository } from '#adapters/git/repository.js';
 import { checkEdit } from '#core/fleet/diff/check-edit.js';
 import { withContinuityProblems, withOrphanedVarsWarnings } from '#core/fleet/diff/continuity.js';
+import { findUnknownAddresses } from '#core/fleet/diff/encrypted-edits.js';
 import { withHiddenFileWarnings } from '#core/fleet/diff/hidden-variables.js';
 import type { MovedBase, TestMerge } from '#core/fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '#core/fleet/diff/removals.js';
@@ -55,12 +56,13 @@ export interface Fleets extends Pick<Commits, 'newerCommits'> {
  */
 export async function readFleets(
   repository: Repository,
-  { requested, files, ignoredInventory, base, newerCommits }: Commits,
+  commits: Commits,
   settings: Settings & FindInputs,
   mask: (secret: string) => void,
   sops?: SopsDecrypter,
   audience: Audience = 'others',
 ): Promise<Fleets> {
+  const { requested, files, ignoredInventory, base, newerCommits } = commits;
   const reader = new FleetReader(repository, settings, mask, sops, audience);
   const at = (commit: string): Promise<Base> => readAsBase(reader, commit, ignoredInventory);
   const { commit, unreadable, pullRequest } = base;
@@ -72,6 +74,11 @@ export async function readFleets(
   if (before.commit !== null) {
     atBase = await reader.readEarlierCommit(before.commit);
     before = await at(before.commit);
+  }
+  if (settings.isKeylessByDesign && settings.unknownAddresses === undefined && atBase?.inventory && atHead.inventory) {
+    const unknownAddresses = findUnknownAddresses(atBase.inventory, atHead.inventory);
+    if (unknownAddresses.size > 0)
+      return readFleets(repository, commits, { ...settings, unknownAddresses }, mask, sops, audience);
   }
 
   let testMerge: TestMerge | null = null;

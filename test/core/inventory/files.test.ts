@@ -92,7 +92,7 @@ describe('variables files', () => {
     expect(locked.problemsOf('a')).toEqual([]);
     // The missing variable may be in the encrypted file.
     const why =
-      'uses y, which is not set (it may be in group_vars/all/secrets.yml, which requires the vault-password input)';
+      'uses y, which is not set. It may be in group_vars/all/secrets.yml, which is encrypted. Set the vault-password input';
     expect(locked.resolve('a', 'x')).toMatchObject({ kind: 'unresolved', why });
   });
 });

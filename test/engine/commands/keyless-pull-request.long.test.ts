@@ -1,6 +1,7 @@
 // The job `plan` has no Vault password, because every writer could read it there.
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { OWN_ADDRESS, TLS_SANS } from '#core/fleet/tools/collection-settings.js';
 import { runAction } from '../../helpers/action.js';
 import { withEdit } from '../../helpers/edits.js';
 import { pullRequestEvent } from '../../helpers/events.js';
@@ -8,7 +9,8 @@ import { validPlan } from '../../helpers/plan-schema.js';
 import { encrypted, inlineVault } from '../../helpers/playbooks.js';
 
 const macs = (order: string) => ({ 'hosts.ini': `[github_runner_cluster]\n${order.replaceAll(' ', '\n')}\n` });
-const BASE = { ...macs('n1 n2 n3 n4'), 'group_vars/all/enabled.yml': 'github_runner_cluster_role_controller: true\n' };
+const SETTINGS = { github_runner_cluster_role_controller: true, fleet_role_rollout: true, [TLS_SANS]: [OWN_ADDRESS] };
+const BASE = { ...macs('n1 n2 n3 n4'), 'group_vars/all/enabled.yml': JSON.stringify(SETTINGS) };
 const ADDRESS = 'github_runner_cluster_node_address';
 const hidden = (name: string) => ({
   'host_vars/n1/main.yml': `${name}: "{{ hidden }}"\n`,
@@ -23,10 +25,19 @@ async function plan(base, head, isPullRequest = true) {
       event: isPullRequest ? pullRequestEvent({ headSha: inputs.ref, baseSha: inputs['base-ref'] }) : undefined,
     }),
   );
-  const [{ servers, warnings }] = validPlan(outputs.plan).clusters;
+  const [{ servers, warnings, steps }] = validPlan(outputs.plan).clusters;
   const codes = warnings.map(({ code }) => code).filter((code) => code.startsWith('encrypted'));
-  return { exitCode, servers, codes, summary: summary.replace(/[\\`]/g, '') };
+  return {
+    exitCode,
+    servers,
+    codes,
+    warnings: warnings.map(({ code }) => code),
+    steps: steps.map(({ action, host }) => `${action} ${host}`),
+    summary: summary.replace(/[\\`]/g, ''),
+  };
 }
+
+const plainMove = plan({}, macs('n1 n2 n4 n3'));
 
 test.each([
   ['a sudo password', hidden('ansible_become_password')],
@@ -39,7 +50,30 @@ test.each([
   const result = await plan(base, macs('n1 n2 n4 n3'));
   expect(result, result.summary).toMatchObject({ exitCode: 0, servers: ['n1', 'n2', 'n4'], codes: [] });
   expect(result.summary).not.toMatch(/password|encrypted/);
+  expect(result.steps).toEqual((await plainMove).steps);
 });
+
+const NATIVE = { github_runner_cluster_node_mode: 'native' };
+const NUMBERED = { [ADDRESS]: "192.0.2.{{ inventory_hostname | replace('n', '') }}" };
+
+test.each([
+  ['tls_sans', ['n1', 'n2', 'n3', 'n4', '192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'], NUMBERED],
+  ['tailnet_domain', 'tail1.ts.net', {}],
+  ['tailnet_domain', 'tail1.ts.net', NATIVE],
+  ['api_port', 6444, {}],
+])(
+  'a move has the steps and warnings of a plain inventory if %s is encrypted as %j, with %j',
+  async (short, value, more) => {
+    const settings = { ...SETTINGS, ...more, [`github_runner_cluster_${short}`]: '{{ hidden }}' };
+    const planWith = async (text) => {
+      const files = { 'group_vars/all/enabled.yml': JSON.stringify(settings), 'group_vars/all/vault.yml': text };
+      const { exitCode, steps, warnings } = await plan(files, macs('n1 n2 n4 n3'));
+      return { exitCode, steps, warnings };
+    };
+    const text = JSON.stringify({ hidden: value });
+    expect(await planWith(encrypted(text))).toEqual(await planWith(text));
+  },
+);
 
 test('an encrypted join URL is not said to be missing', async () => {
   const base = { 'group_vars/all/url.yml': inlineVault('github_runner_cluster_server_url') };
@@ -58,6 +92,24 @@ test.each([
   const { exitCode, codes, summary } = await plan(encrypt(), encrypt());
   expect([exitCode, codes]).toEqual([0, ['encrypted-edit']]);
   expect(summary).toMatch(/changes are unknown.*fleet-role plan"? \(in a terminal/s);
+});
+
+describe.each([ADDRESS, 'ansible_host'])('%s', (name) => {
+  const [FILE, VAULT, SOPS] = ['n1/main.yml', 'n1/vault.yml', 'n1/a.sops.yml'].map((path) => `host_vars/${path}`);
+  const plain = { [FILE]: `${name}: 192.0.2.1\n`, [VAULT]: '', [SOPS]: '' };
+
+  test.each([
+    ['a Vault file', { [VAULT]: encrypted(plain[FILE]) }],
+    ['a template', hidden(name)],
+    ['an inline value', { [FILE]: inlineVault(name) }],
+    ['SOPS', { [SOPS]: `${name}: ENC[AES256_GCM,data:x]\nsops: {}\n` }],
+  ])('can move to %s and back without a refusal or an invented step', async (_, files) => {
+    const secret = { ...plain, [FILE]: '', ...files };
+    for (const result of [await plan(plain, secret), await plan(secret, plain)])
+      expect(result, result.summary).toMatchObject({ exitCode: 0, codes: ['encrypted-edit'], steps: [] });
+    const withMove = await plan(plain, { ...secret, ...macs('n1 n2 n4 n3') });
+    expect([withMove.exitCode, withMove.steps]).toEqual([0, (await plainMove).steps]);
+  });
 });
 
 test.each([

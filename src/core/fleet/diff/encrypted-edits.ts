@@ -18,7 +18,7 @@ export function encryptedEdits(
   const edited = new Set(changed);
   const files = after.hosts.flatMap(({ name }) => {
     const [from, to] = [listLocked(baseInventory, previous.get(name) ?? name), listLocked(inventory, name)];
-    if (from.length === to.length && from.every(({ text }, index) => text === to[index]?.text)) return [];
+    if (hasSameTexts(from, to)) return [];
     return [...to, ...from].map(({ file }) => file).filter((file) => edited.has(file));
   });
   if (files[0] === undefined) return [];
@@ -26,8 +26,32 @@ export function encryptedEdits(
   return [{ code: 'encrypted-edit', message, file: files[0], line: null, hosts: [] }];
 }
 
+/**
+ * An edit that encrypts or decrypts an address would seem to change it, because only one commit shows the value. This
+ * returns the address variables that differ for each such host, so that both commits can be read without them.
+ */
+export function findUnknownAddresses(base: Inventory, head: Inventory): ReadonlyMap<string, readonly string[]> {
+  const unknown = new Map<string, readonly string[]>();
+  for (const host of head.groups.namesOf('all')) {
+    if (!base.groups.hosts.has(host) || hasSameTexts(listLocked(base, host), listLocked(head, host))) continue;
+    const valuesOf = (name: string): readonly (string | null)[] =>
+      [base, head]
+        .map((inventory) => inventory.resolve(host, name))
+        .map((each) => (each?.kind === 'known' ? JSON.stringify(each.value) : null));
+    const differing = ADDRESS_VARIABLES.filter((name) => new Set(valuesOf(name)).size > 1);
+    if (differing.some((name) => valuesOf(name).includes(null))) unknown.set(host, differing);
+  }
+  return unknown;
+}
+
+type Ciphertexts = readonly { readonly file: string; readonly text: string }[];
+
+function hasSameTexts(from: Ciphertexts, to: Ciphertexts): boolean {
+  return from.length === to.length && from.every(({ text }, index) => text === to[index]?.text);
+}
+
 /** The ciphertexts that this run cannot decrypt: the host's files, and its addresses that are inline Vault values. */
-function listLocked(inventory: Inventory, host: string): readonly { readonly file: string; readonly text: string }[] {
+function listLocked(inventory: Inventory, host: string): Ciphertexts {
   const inline = ADDRESS_VARIABLES.flatMap((name) => {
     const origin = inventory.resolve(host, name)?.kind === 'unresolved' ? inventory.inlineVaultOf(host, name) : null;
     return origin?.file && origin.written instanceof Vaulted

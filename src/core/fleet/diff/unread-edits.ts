@@ -74,7 +74,9 @@ export async function findUnreadFileOfBase(
 }
 
 async function examineEdit(from: Cluster, to: Cluster, sides: Omit<Search, 'vanished'>): Promise<Suspect | undefined> {
-  const vanished = listVanished(from, sides.from.inventory, sides.to.inventory);
+  const vanished = listVanished(from, sides.from.inventory, sides.to.inventory).filter(
+    ({ host, name }) => !sides.inputs.unknownAddresses?.get(host)?.includes(name),
+  );
   return vanished.length > 0 && differsForApply(from, to) ? findSuspect({ ...sides, vanished }) : undefined;
 }
 

@@ -9,7 +9,7 @@ import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';
 import type { Cluster, Fleet } from '../fleet.js';
 import { recogniseTool } from '../tools/recognise.js';
 import { declareCluster } from './declare-cluster.js';
-import { type DeclaredHost, declareHost, withAgentServers } from './declared-host.js';
+import { type DeclaredHost, declareHost, type KeylessInputs, withAgentServers } from './declared-host.js';
 import { encryptedConnectionWarnings, encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
 import { groupsListedAsHosts, isUnrelated } from './misplaced-entries.js';
 import { type ClusterWithHosts, sharedHostProblems } from './shared-hosts.js';
@@ -26,17 +26,10 @@ interface DeclaredClusters {
 /** Bounds the size of a plan and the number of SSH connections. */
 const MAX_HOSTS = 1000;
 
-export interface ClusterInputs extends GroupInputs {
-  /**
-   * The reading is for a pull request's offline plan, whose job gets no key that every writer must not have. Encrypted
-   * addresses then count as unset, and only an edit of something encrypted causes a warning.
-   */
-  readonly isKeylessByDesign?: boolean;
-}
+export type ClusterInputs = GroupInputs & KeylessInputs;
 
 /** Builds an inventory's clusters. A missing or empty group is a problem, never a request to remove all hosts. */
 export function declareClusters(inventory: Inventory, inputs: ClusterInputs): DeclaredClusters {
-  const { isKeylessByDesign = false } = inputs;
   const found = findClusters(inventory, inputs);
   const encrypted = mergeByLocation(encryptedRoleProblems(inventory));
   if (found.length === 0 && encrypted.length > 0) {
@@ -45,12 +38,12 @@ export function declareClusters(inventory: Inventory, inputs: ClusterInputs): De
   const declared = found.map((cluster): ClusterWithHosts => {
     const members = cluster.members.length > MAX_HOSTS ? [] : cluster.members;
     const tool = recogniseTool(inventory, members);
-    const hosts = members.map((member) => declareHost(inventory, member, tool, isKeylessByDesign));
+    const hosts = members.map((member) => declareHost(inventory, member, tool, inputs));
     return { cluster, hosts: withAgentServers(inventory, hosts) };
   });
   const shared = sharedHostProblems(declared);
   const findings: InventoryFindings = { encrypted, shared, all: inputs.clusterGroups.length > 0 ? [] : found };
-  const clusters = declared.map((each) => buildCluster(inventory, each, findings, isKeylessByDesign));
+  const clusters = declared.map((each) => buildCluster(inventory, each, findings, inputs));
   return { clusters, isCertain: found.some(({ isCertain }) => isCertain) };
 }
 
@@ -68,7 +61,7 @@ function buildCluster(
   inventory: Inventory,
   { cluster, hosts }: ClusterWithHosts,
   findings: InventoryFindings,
-  isKeylessByDesign: boolean,
+  { isKeylessByDesign }: KeylessInputs,
 ): Cluster {
   const variableProblems = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
   // A misplaced entry that cannot affect this cluster is only a warning.

@@ -10,6 +10,7 @@ import { type ClusterSettings, type Host, ROLES, type Source, type ToolName } fr
 import { listHostAliases, readOtherAddresses } from '../host-aliases.js';
 import { parseJoinUrl } from '../join-urls.js';
 import { COMPOSE_FILES } from '../tools/collection-override.js';
+import { TLS_SANS } from '../tools/collection-settings.js';
 import { readToken } from '../tools/token.js';
 import { VariableReader } from '../variable-reader.js';
 import {
@@ -108,6 +109,14 @@ type HostProperties = Pick<
   | 'sources'
 >;
 
+/** A pull request's job gets no key that every writer must not have, so its offline plan does without some addresses. */
+export interface KeylessInputs {
+  /** Encrypted addresses count as unset, and only an edit of something encrypted causes a warning. */
+  readonly isKeylessByDesign?: boolean;
+  /** The further variables of each host that count as unset: see `findUnknownAddresses`. */
+  readonly unknownAddresses?: ReadonlyMap<string, readonly string[]>;
+}
+
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 
 /** Problems are reported in the order in which the variables are read here. */
@@ -115,11 +124,17 @@ export function declareHost(
   inventory: Inventory,
   member: Member,
   tool: ToolName,
-  isKeylessByDesign: boolean,
+  keyless: KeylessInputs,
 ): DeclaredHost {
   const { name, location } = member;
-  const reader = new VariableReader(inventory, name, location, isKeylessByDesign ? ADDRESS_VARIABLES : []);
-  const connectionReader = new VariableReader(inventory, name, location);
+  const unknown = keyless.unknownAddresses?.get(name) ?? [];
+  const isLocked = (variable: string): boolean => {
+    const resolved = inventory.resolve(name, variable);
+    return resolved?.kind === 'unresolved' && resolved.isLocked;
+  };
+  const ignored = keyless.isKeylessByDesign ? [...unknown, ...ADDRESS_VARIABLES.filter(isLocked)] : [];
+  const reader = new VariableReader(inventory, name, location, ignored);
+  const connectionReader = new VariableReader(inventory, name, location, unknown);
   const lenientReader = new VariableReader(inventory, name, location);
   const isGroupsLayout = member.role !== null;
   const connection = readConnection(connectionReader);
@@ -166,7 +181,8 @@ export function declareHost(
       endpoint,
       endpointVariable: reader.nameOf(...ENDPOINT_VARIABLES),
       listenPort: k3s['https-listen-port'],
-      tlsSans: readTlsSans(reader),
+      // The default would follow the list of servers, and so make a move restart them all.
+      tlsSans: ignored.includes(TLS_SANS) ? [address] : readTlsSans(reader),
       lostHosts: reader.texts(LOST_HOSTS) ?? [],
       settings: readClusterSettings(reader, datastore ?? 'etcd'),
       declaresDatastore: datastore !== null || hasEtcd || !isGroupsLayout,

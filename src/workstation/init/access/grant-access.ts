@@ -267,16 +267,18 @@ async function storeCredentials(
   store: SecretStore,
   { key, hasEarlierKey, credentials }: Grant,
 ): Promise<void> {
-  const isNew = ({ name }: Credential): boolean => !store.hasOpenCopy(name);
+  const moved = namesOf(credentials).filter((name) => store.hasOpenCopy(name));
+  const sourceOf = ({ name, source }: Credential): readonly Step[] => (source && !moved.includes(name) ? [source] : []);
   // A client or key with the runner's tag can be created only once the policy has that tag.
-  if ((key === 'new' && !hasEarlierKey) || credentials.some((each) => each.source && isNew(each)))
+  if ((key === 'new' && !hasEarlierKey) || credentials.flatMap(sourceOf).length > 0)
     show(stepBlocks(policySteps(workflow)));
+  if (moved.length > 0)
+    say(
+      `Every writer has been able to read ${formatList(moved, Infinity)}. To change a secret instead of entering it again, see ${manualLink('docs/guide/github.md#protect-the-ssh-key')}.`,
+    );
   for (const credential of credentials) {
-    const { name, isVariable, setting, source } = credential;
-    const again: Step = [
-      `GitHub cannot copy ${name}, so enter it again. If you no longer have it, see ${manualLink('docs/guide/github.md#protect-the-ssh-key')}.`,
-    ];
-    if (source !== undefined) show(stepBlocks([isNew(credential) ? source : again]));
+    const { name, isVariable, setting } = credential;
+    show(stepBlocks(sourceOf(credential)));
     const value = (setting && settings[setting]) ?? (await askFor(credential));
     const write = (): Promise<void> => (isVariable ? store.setVariable(name, value) : store.setSecret(name, value));
     await progress.during(`Storing ${name}`, write, `Stored ${name}`);

@@ -35,7 +35,7 @@ export function listDoubts(workflow: DraftedWorkflow, options: Options, isPrivat
   const steps = [...otherRemoteSteps(project, spec), ...sopsSteps(workflow)];
   if (spec.network === 'terminal') return steps;
   for (const warning of access.warnings) steps.push([`${warning} Then run init again.`]);
-  if (!('ssh-user' in options)) steps.push(...assumedUserSteps(project, spec));
+  if (!('ssh-user' in options)) steps.push(...assumedUserSteps(project, access.sshUser));
   return [...steps, ...routeDoubts(workflow, isPrivate)];
 }
 
@@ -126,7 +126,7 @@ function actionSteps({ spec, names, text }: DraftedWorkflow): readonly Step[] {
 }
 
 /** The SSH user comes from this workstation's defaults. Ansible may find another in an encrypted file or a plugin. */
-function assumedUserSteps({ inventory }: Project, { sshUser }: WorkflowSpec): readonly Step[] {
+function assumedUserSteps({ inventory }: Project, sshUser: string | null): readonly Step[] {
   const fixes: string[] = [];
   if (inventory.locked.size > 0)
     fixes.push(`If another user is set in ${formatList([...inventory.locked])}, run init again with -J.`);

@@ -89,6 +89,8 @@ export async function completeChoices(
     throw new UserError(
       `${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`,
     );
+  // The earlier workflow has the Vault password, so it may read a user in a file that this init cannot.
+  const mayHideUsers = chosen.passwords?.includes('vault-password') && project.inventory.locked.size > 0;
   return {
     network,
     runsOn: chosen.runsOn ?? (network === 'self-hosted' ? ownRunner : undefined),
@@ -102,7 +104,7 @@ export async function completeChoices(
       'playbook-dir': inputs.playbookDir ?? '',
       'cluster-groups': inputs.clusterGroups.join(','),
     },
-    sshUser: access.sshUser,
+    sshUser: mayHideUsers ? (chosen.sshUser ?? null) : access.sshUser,
     comment: chosen.comment ?? false,
   };
 }

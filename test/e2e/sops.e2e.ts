@@ -57,7 +57,7 @@ test.each([
 test('without a key, the report names the needed values', async () => {
   const { log } = await plan('push', { 'host_vars/a.sops.yml': await encrypted() }, {});
   expect(log).toContain('sops has no key');
-  expect(log).toContain('encrypted values: ansible_host, ansible_port.');
+  expect(log).toMatch(/encrypted values:\s+ansible_host, ansible_port\./);
 });
 
 test('a file that was modified after encryption is not used', async () => {
@@ -84,8 +84,10 @@ test.each(['hc_vault: [KEY]', 'key_groups: [{ hc_vault: [KEY] }]'])(
     );
     const withAge = (await encrypted()).replace(/^sops:\n/m, `sops:\n    ${service}\n`);
     const withoutAge = withAge.replace(/^ {4}age:\n(?: {5}.*\n)+/m, '');
-    const head = { 'host_vars/a.sops.yml': withAge, 'host_vars/b.sops.yml': withoutAge };
-    expect((await plan('pull request', head, {})).log).toContain('only with age keys');
+    // A pull request says why it cannot decrypt a file only if it needs a value of that file.
+    const withRole = withoutAge.replace('ansible_port', 'github_runner_cluster_node_role');
+    const head = { 'host_vars/a.sops.yml': withAge, 'host_vars/b.sops.yml': withRole };
+    expect((await plan('pull request', head, {})).log).toMatch(/only\s+with\s+age\s+keys/);
     expect(requests).toBe(0);
     await plan('push', head, {});
     expect(requests).toBeGreaterThan(0);

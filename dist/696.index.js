@@ -1587,14 +1587,46 @@ function wholePolicy(grant) {
     ];
 }
 
+;// CONCATENATED MODULE: ./lib/workstation/init/workflow/decryption.js
+
+function planGetsKey(hidden, areSecretsConfined) {
+    return hidden === 'roles' || (hidden === 'addresses' && !areSecretsConfined);
+}
+function chooseDecryption(earlier, project, { vaultPassword, becomePassword }, { environment, isProtected }) {
+    const { hiddenBy, sops } = project;
+    const plansWith = (hidden, isKept = false) => planGetsKey(hidden, environment !== undefined) || (isKept && !isProtected);
+    const passwords = new Set(earlier.passwords);
+    if (vaultPassword !== null || earlier.plansWithVault || logsInWithVault(project))
+        passwords.add('vault-password');
+    if (becomePassword !== null)
+        passwords.add('become-password');
+    const keptJobs = sops.isLocked ? (earlier.sopsJobs ?? []) : [];
+    const sopsJobs = plansWith(hiddenBy.sops, keptJobs.includes('plan')) ? ['plan'] : [];
+    if (sopsJobs.length > 0 || sops.connects || keptJobs.includes('hosts'))
+        sopsJobs.push('hosts');
+    const plansWithVault = plansWith(hiddenBy.vault, vaultPassword === null && earlier.plansWithVault);
+    return { passwords: [...passwords].sort(), plansWithVault, sopsJobs };
+}
+function logsInWithVault({ fleet, inventory }) {
+    const isVaulted = (host, name) => {
+        const found = inventory.resolve(host, name);
+        if (found?.kind !== 'unresolved' || !found.isLocked)
+            return false;
+        return found.code === 'unresolved-template' || inventory.inlineVaultOf(host, name) !== null;
+    };
+    const names = [...fleet_variables/* CONNECTION_VARIABLES */.TO, ...fleet_variables/* PASSWORD_VARIABLES */._J];
+    return fleet.clusters.some(({ hosts }) => hosts.some((host) => names.some((name) => isVaulted(host.name, name))));
+}
+
 ;// CONCATENATED MODULE: ./lib/workstation/init/next-steps/sops-steps.js
 
 
 
-function sopsSteps({ project, spec, names, text }) {
-    const { sops } = project;
+
+function sopsSteps({ project, spec, names, text, isProtected }) {
+    const { sops, hiddenBy } = project;
     if (!text.includes(SOPS_SECRET + names.suffix)) {
-        const needsKey = spec.network === 'terminal' ? spec.sopsJobs.includes('plan') : sops.connects;
+        const needsKey = spec.network === 'terminal' ? planGetsKey(hiddenBy.sops, isProtected) : sops.connects;
         const advice = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
         return needsKey && !/sops/i.test(text) ? [[advice]] : [];
     }
@@ -3153,34 +3185,6 @@ async function completeChoices(chosen, project, access, { questions }, github, w
         sshUser: mayHideUsers ? (chosen.sshUser ?? null) : access.sshUser,
         comment: chosen.comment ?? false,
     };
-}
-
-;// CONCATENATED MODULE: ./lib/workstation/init/workflow/decryption.js
-
-function chooseDecryption(earlier, project, { vaultPassword, becomePassword }, { environment, isProtected }) {
-    const { hiddenBy, sops } = project;
-    const plansWith = (hidden, isKept = false) => hidden === 'roles' || (hidden === 'addresses' && environment === undefined) || (isKept && !isProtected);
-    const passwords = new Set(earlier.passwords);
-    if (vaultPassword !== null || earlier.plansWithVault || logsInWithVault(project))
-        passwords.add('vault-password');
-    if (becomePassword !== null)
-        passwords.add('become-password');
-    const keptJobs = sops.isLocked ? (earlier.sopsJobs ?? []) : [];
-    const sopsJobs = plansWith(hiddenBy.sops, keptJobs.includes('plan')) ? ['plan'] : [];
-    if (sopsJobs.length > 0 || sops.connects || keptJobs.includes('hosts'))
-        sopsJobs.push('hosts');
-    const plansWithVault = plansWith(hiddenBy.vault, vaultPassword === null && earlier.plansWithVault);
-    return { passwords: [...passwords].sort(), plansWithVault, sopsJobs };
-}
-function logsInWithVault({ fleet, inventory }) {
-    const isVaulted = (host, name) => {
-        const found = inventory.resolve(host, name);
-        if (found?.kind !== 'unresolved' || !found.isLocked)
-            return false;
-        return found.code === 'unresolved-template' || inventory.inlineVaultOf(host, name) !== null;
-    };
-    const names = [...fleet_variables/* CONNECTION_VARIABLES */.TO, ...fleet_variables/* PASSWORD_VARIABLES */._J];
-    return fleet.clusters.some(({ hosts }) => hosts.some((host) => names.some((name) => isVaulted(host.name, name))));
 }
 
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/draft-workflow.js

@@ -121,7 +121,7 @@ const SETUP: readonly Mutation[] = [
   {
     name: 'init: an encrypted address gives every writer the key',
     file: 'src/workstation/init/workflow/decryption.ts',
-    from: ' && environment === undefined',
+    from: ' && !areSecretsConfined',
     to: '',
     test: { file: 'test/workstation/init/workflow/draft-workflow.test.ts', name: 'plan gets the key' },
   },

@@ -61,6 +61,19 @@ test.each([
   expect(step.join()).toContain(text);
 });
 
+test.each([
+  [false, 1],
+  [true, 0],
+])(
+  'a kept workflow that only plans, with protection %s, gets %i steps for an encrypted address',
+  async (isProtected, count) => {
+    const project = await projectOf({ 'host_vars/n2.sops.yml': encrypted('ansible_host') }, 'ansible_host: 192.0.2.1');
+    // The choices of a kept workflow are those in its file, which has no SOPS step.
+    const spec = { network: 'terminal', sopsJobs: [] };
+    expect(sopsSteps({ project, spec, names: DEFAULT_NAMES, text: '# Mine', isProtected })).toHaveLength(count);
+  },
+);
+
 const INLINE = `ansible_user: !vault |\n${new Vault({ password: 'x' }).encryptSync('ops').replace(/^/gm, '  ')}\n`;
 
 test.each([

@@ -2,16 +2,17 @@ import { join } from 'shlex';
 import type { LockedFile } from '#core/inventory/commit-reader.js';
 import { formatList } from '#core/text/lists.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
+import { planGetsKey } from '../workflow/decryption.js';
 import type { DraftedWorkflow } from '../workflow/draft-workflow.js';
 import { SOPS_SECRET } from '../workflow/render-workflow.js';
 import type { Step } from './common-steps.js';
 
 /** What keeps the workflow from decrypting the SOPS files. */
-export function sopsSteps({ project, spec, names, text }: DraftedWorkflow): readonly Step[] {
-  const { sops } = project;
+export function sopsSteps({ project, spec, names, text, isProtected }: DraftedWorkflow): readonly Step[] {
+  const { sops, hiddenBy } = project;
   if (!text.includes(SOPS_SECRET + names.suffix)) {
     // The workflow lacks init's SOPS setup. It may need none, or have the user's own.
-    const needsKey = spec.network === 'terminal' ? spec.sopsJobs.includes('plan') : sops.connects;
+    const needsKey = spec.network === 'terminal' ? planGetsKey(hiddenBy.sops, isProtected) : sops.connects;
     const advice = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
     return needsKey && !/sops/i.test(text) ? [[advice]] : [];
   }

@@ -9,6 +9,10 @@ import type { Job, Password, WorkflowSpec } from './render-workflow.js';
 
 export type Decryption = Pick<WorkflowSpec, 'passwords' | 'plansWithVault' | 'sopsJobs'>;
 
+export function planGetsKey(hidden: Hidden, areSecretsConfined: boolean): boolean {
+  return hidden === 'roles' || (hidden === 'addresses' && !areSecretsConfined);
+}
+
 export function chooseDecryption(
   earlier: Partial<Decryption>,
   project: Project,
@@ -19,7 +23,7 @@ export function chooseDecryption(
   // Without a key, init cannot see what depends on it, and keeps the earlier choice. On a protected branch, that is no
   // reason to expose the key, and init asks for the Vault password before it takes that away from the job.
   const plansWith = (hidden: Hidden, isKept = false): boolean =>
-    hidden === 'roles' || (hidden === 'addresses' && environment === undefined) || (isKept && !isProtected);
+    planGetsKey(hidden, environment !== undefined) || (isKept && !isProtected);
 
   const passwords = new Set<Password>(earlier.passwords);
   if (vaultPassword !== null || earlier.plansWithVault || logsInWithVault(project)) passwords.add('vault-password');

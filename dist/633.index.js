@@ -257,8 +257,7 @@ class VariableReader {
         return written !== undefined && written !== null && written !== '';
     }
     isLocked(name) {
-        const resolved = this.locked.length === 0 ? null : this.#inventory.resolve(this.host, name);
-        return resolved?.kind === 'unresolved' && resolved.isLocked;
+        return this.locked.length > 0 && this.#inventory.isLocked(this.host, name);
     }
     location(name) {
         const variable = this.#inventory.valuesOf(this.host, name)[0];

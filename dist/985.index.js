@@ -12777,10 +12777,7 @@ const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 function declareHost(inventory, member, tool, keyless) {
     const { name, location } = member;
     const unknown = keyless.unknownAddresses?.get(name) ?? [];
-    const isLocked = (variable) => {
-        const resolved = inventory.resolve(name, variable);
-        return resolved?.kind === 'unresolved' && resolved.isLocked;
-    };
+    const isLocked = (variable) => inventory.isLocked(name, variable);
     const ignored = keyless.isKeylessByDesign ? [...unknown, ...variables/* ADDRESS_VARIABLES */.P1.filter(isLocked)] : [];
     const reader = new variable_reader/* VariableReader */.Wd(inventory, name, location, ignored);
     const connectionReader = new variable_reader/* VariableReader */.Wd(inventory, name, location, unknown);
@@ -15534,6 +15531,10 @@ class Inventory {
         catch (error) {
             return { ...variable, kind: 'unresolved', ...this.#explainFailure(error) };
         }
+    }
+    isLocked(host, name) {
+        const resolved = this.resolve(host, name);
+        return resolved?.kind === 'unresolved' && resolved.isLocked;
     }
     #explainFailure(error) {
         if (error instanceof inventory_value/* InventoryParseError */.sp)
@@ -47273,7 +47274,7 @@ function hasSameTexts(from, to) {
 }
 function listLocked(inventory, host) {
     const inline = fleet_variables/* ADDRESS_VARIABLES */.P1.flatMap((name) => {
-        const origin = inventory.resolve(host, name)?.kind === 'unresolved' ? inventory.inlineVaultOf(host, name) : null;
+        const origin = inventory.isLocked(host, name) ? inventory.inlineVaultOf(host, name) : null;
         return origin?.file && origin.written instanceof inventory_value/* Vaulted */.CT
             ? { file: origin.file, text: origin.written.envelope }
             : [];

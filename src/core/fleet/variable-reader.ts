@@ -44,8 +44,7 @@ export class VariableReader {
 
   /** Whether a variable that has been read needs a Vault password or a SOPS key that this run lacks. */
   isLocked(name: string): boolean {
-    const resolved = this.locked.length === 0 ? null : this.#inventory.resolve(this.host, name);
-    return resolved?.kind === 'unresolved' && resolved.isLocked;
+    return this.locked.length > 0 && this.#inventory.isLocked(this.host, name);
   }
 
   location(name: string): SourceLocation {

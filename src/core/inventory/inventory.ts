@@ -267,6 +267,12 @@ export class Inventory {
     }
   }
 
+  /** Whether a host's variable needs a Vault password or a SOPS key that this run lacks. */
+  isLocked(host: string, name: string): boolean {
+    const resolved = this.resolve(host, name);
+    return resolved?.kind === 'unresolved' && resolved.isLocked;
+  }
+
   /** Rethrows any error that the inventory's content cannot cause. */
   #explainFailure(error: unknown): Failure {
     if (error instanceof InventoryParseError)

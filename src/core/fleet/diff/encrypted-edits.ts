@@ -53,7 +53,7 @@ function hasSameTexts(from: Ciphertexts, to: Ciphertexts): boolean {
 /** The ciphertexts that this run cannot decrypt: the host's files, and its addresses that are inline Vault values. */
 function listLocked(inventory: Inventory, host: string): Ciphertexts {
   const inline = ADDRESS_VARIABLES.flatMap((name) => {
-    const origin = inventory.resolve(host, name)?.kind === 'unresolved' ? inventory.inlineVaultOf(host, name) : null;
+    const origin = inventory.isLocked(host, name) ? inventory.inlineVaultOf(host, name) : null;
     return origin?.file && origin.written instanceof Vaulted
       ? { file: origin.file, text: origin.written.envelope }
       : [];

@@ -128,10 +128,7 @@ export function declareHost(
 ): DeclaredHost {
   const { name, location } = member;
   const unknown = keyless.unknownAddresses?.get(name) ?? [];
-  const isLocked = (variable: string): boolean => {
-    const resolved = inventory.resolve(name, variable);
-    return resolved?.kind === 'unresolved' && resolved.isLocked;
-  };
+  const isLocked = (variable: string): boolean => inventory.isLocked(name, variable);
   const ignored = keyless.isKeylessByDesign ? [...unknown, ...ADDRESS_VARIABLES.filter(isLocked)] : [];
   const reader = new VariableReader(inventory, name, location, ignored);
   const connectionReader = new VariableReader(inventory, name, location, unknown);

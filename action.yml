@@ -52,7 +52,7 @@ inputs:
     description: "How to drain a node before stopping it: wait (let runner jobs and Kubernetes Jobs finish), evict (interrupt them) or none."
     default: wait
   drain-timeout:
-    description: "Maximum wait for a node's runner pods and Jobs, in seconds or with the suffix s, m or h."
+    description: "Maximum wait for a node's runner pods and Jobs, and for grace periods, operators and storage rebuilds, in seconds or with the suffix s, m or h."
     default: 60m
   runner-selector:
     description: "Label selector for the runner pods that a drain waits for, besides those of Actions Runner Controller's scale sets."

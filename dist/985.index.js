@@ -960,7 +960,7 @@ function sha256(text) {
 /* harmony export */   Lc: () => (/* binding */ listMarkedRuns),
 /* harmony export */   NL: () => (/* binding */ markChangedClusters)
 /* harmony export */ });
-/* harmony import */ var _core_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47863);
+/* harmony import */ var _core_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74940);
 /* harmony import */ var _api_errors_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(12008);
 /* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61640);
 
@@ -3137,31 +3137,34 @@ function formatMinutes(seconds) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   GB: () => (/* binding */ runQuery),
 /* harmony export */   P: () => (/* binding */ query),
+/* harmony export */   Pe: () => (/* binding */ parseIfInstalled),
 /* harmony export */   Pq: () => (/* binding */ json),
 /* harmony export */   kg: () => (/* binding */ combine)
 /* harmony export */ });
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19209);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74152);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
+/* harmony import */ var _kubectl_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(17550);
+/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74152);
+
 
 
 function query(args, fields, convert) {
     const entries = Object.entries(fields);
     const paths = entries.map(([, path]) => path);
     return {
-        args: ['get', ...args, (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .table */ .tp)(paths)],
+        args: ['get', ...args, (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .table */ .tp)(paths)],
         resource: args[0],
         paths,
         parse(result) {
-            const rows = (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .rowsIn */ .Nn)(result, paths);
+            const rows = (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .rowsIn */ .Nn)(result, paths);
             if (rows.kind === 'unknown')
                 return rows;
             const named = rows.value.map((row) => Object.fromEntries(entries.map(([name, path]) => [name, row.get(path)])));
             try {
-                return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)(named.map((cells) => convert(cells)));
+                return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(named.map((cells) => convert(cells)));
             }
             catch (error) {
                 if (error instanceof SyntaxError)
-                    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .unknown */ .L5)('the kubectl output has an unexpected format');
+                    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .unknown */ .L5)('the kubectl output has an unexpected format');
                 throw error;
             }
         },
@@ -3171,10 +3174,13 @@ async function runQuery(kubectl, request, seconds) {
     const [result] = await kubectl.run([request], seconds);
     return request.parse(result);
 }
+function parseIfInstalled(request, result) {
+    return result?.kind === 'refused' && result.why.includes(_kubectl_js__WEBPACK_IMPORTED_MODULE_0__/* .UNKNOWN_TYPE */ .qz) ? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)([]) : request.parse(result);
+}
 function combine(queries) {
     const kinds = Object.keys(queries);
     const resources = kinds.map((kind) => queries[kind].resource).join();
-    const output = (0,_table_js__WEBPACK_IMPORTED_MODULE_0__/* .tableByKind */ .u4)(new Map(kinds.map((kind) => [kind, queries[kind].paths])));
+    const output = (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .tableByKind */ .u4)(new Map(kinds.map((kind) => [kind, queries[kind].paths])));
     const parseKind = (kind, result) => {
         if (result?.kind !== 'ok')
             return queries[kind].parse(result);
@@ -3197,7 +3203,7 @@ function combine(queries) {
                     return rows;
                 all[kind] = rows.value;
             }
-            return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)(all);
+            return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .known */ .eO)(all);
         },
     };
 }
@@ -3658,9 +3664,9 @@ function syncLabels(servers, node, { add, remove }) {
 /* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23658);
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19209);
 /* harmony import */ var _kubectl_api_outage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18810);
-/* harmony import */ var _kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(6756);
+/* harmony import */ var _kubectl_query_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6756);
 /* harmony import */ var _kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74152);
-/* harmony import */ var _nodes_patch_node_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64882);
+/* harmony import */ var _nodes_patch_node_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64882);
 
 
 
@@ -3668,7 +3674,7 @@ function syncLabels(servers, node, { add, remove }) {
 
 
 
-const STATUS_AND_DEPLOYMENT = (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__/* .query */ .P)([
+const STATUS_AND_DEPLOYMENT = (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_2__/* .query */ .P)([
     `configmaps/${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_.status}`,
     `deployments.apps/${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_.name}`,
     `--namespace=${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .PLATFORM_NAMESPACE */ .Gf}`,
@@ -3679,11 +3685,11 @@ const STATUS_AND_DEPLOYMENT = (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__/
     voteOnly: `.spec.template.spec.containers[*].env[?(@.name=="${_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLE_CONTROLLER */ .A_.voteOnlyVariable}")].value`,
 }, (cells) => cells);
 async function readRoleController(servers) {
-    const rows = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__/* .valueOr */ .dd)(await (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__/* .runQuery */ .GB)(servers, STATUS_AND_DEPLOYMENT), []);
+    const rows = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__/* .valueOr */ .dd)(await (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_2__/* .runQuery */ .GB)(servers, STATUS_AND_DEPLOYMENT), []);
     const status = rows.find((row) => row.status !== '')?.status;
     return status === undefined ? null : { status, setsVoteOnly: rows.every(({ voteOnly }) => voteOnly !== 'false') };
 }
-const MARKED_NODES = (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_3__/* .query */ .P)(['nodes'], { name: '.metadata.name', role: (0,_kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__/* .annotationField */ .MX)(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .SWAP_MARKS */ .vm.role), snapshot: (0,_kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__/* .annotationField */ .MX)(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .SWAP_MARKS */ .vm.snapshot) }, ({ role, snapshot }) => role + snapshot !== '');
+const MARKED_NODES = (0,_kubectl_query_js__WEBPACK_IMPORTED_MODULE_2__/* .query */ .P)(['nodes'], { name: '.metadata.name', role: (0,_kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__/* .annotationField */ .MX)(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .SWAP_MARKS */ .vm.role), snapshot: (0,_kubectl_table_js__WEBPACK_IMPORTED_MODULE_5__/* .annotationField */ .MX)(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .SWAP_MARKS */ .vm.snapshot) }, ({ role, snapshot }) => role + snapshot !== '');
 async function hasSwapToResume(servers) {
     const results = await servers.run([STATUS_AND_DEPLOYMENT, MARKED_NODES]);
     const [rows, nodes] = [STATUS_AND_DEPLOYMENT.parse(results[0]), MARKED_NODES.parse(results[1])];
@@ -3695,7 +3701,7 @@ async function hasSwapToResume(servers) {
 }
 async function markPlannedRestart(servers, node, options) {
     const time = new Date(options.clock()).toISOString().replace(/\.\d+/, '');
-    await (0,_kubectl_api_outage_js__WEBPACK_IMPORTED_MODULE_1__/* .despiteOutage */ .E1)(options, () => (0,_nodes_patch_node_js__WEBPACK_IMPORTED_MODULE_2__/* .annotateNode */ .LT)(servers, node, { [_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTARTED */ .J_]: time }));
+    await (0,_kubectl_api_outage_js__WEBPACK_IMPORTED_MODULE_1__/* .despiteOutage */ .E1)(options, () => (0,_nodes_patch_node_js__WEBPACK_IMPORTED_MODULE_3__/* .annotateNode */ .LT)(servers, node, { [_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTARTED */ .J_]: time }));
 }
 
 
@@ -16872,8 +16878,8 @@ const SHOWN_FIELDS = [
     'version',
     'snapshot',
     'waits',
-    'keepsPods',
-    'keepsBlocked',
+    'pods',
+    'onlyCordons',
     'stopsPods',
     'isIdle',
     'ifUnready',
@@ -16923,7 +16929,7 @@ function failed(reason) {
 /* harmony export */   B: () => (/* binding */ stopsIdleService),
 /* harmony export */   r: () => (/* binding */ DRAIN_CHECKS)
 /* harmony export */ });
-const DRAIN_CHECKS = ['disruption-budgets', 'bare-pods', 'jobs'];
+const DRAIN_CHECKS = ['disruption-budgets', 'bare-pods', 'jobs', 'local-volumes', 'cluster-dns'];
 function stopsIdleService(step) {
     return step.action === 'stop-service' && step.isIdle === true;
 }
@@ -16997,8 +17003,8 @@ var pending_work = __webpack_require__(37025);
 var make_plan = __webpack_require__(97476);
 // EXTERNAL MODULE: ./lib/core/plan/outline/join-plans.js
 var join_plans = __webpack_require__(60813);
-// EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
-var plan_plan = __webpack_require__(47863);
+// EXTERNAL MODULE: ./lib/core/plan/plan.js
+var plan_plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/plan/prediction/api.js
 var api = __webpack_require__(52177);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
@@ -19911,8 +19917,8 @@ function releaseOf(step) {
 
 // EXTERNAL MODULE: ./lib/core/plan/outline/running-versions.js
 var running_versions = __webpack_require__(28839);
-// EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
-var plan = __webpack_require__(47863);
+// EXTERNAL MODULE: ./lib/core/plan/plan.js
+var plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/go-back-advice.js
 var go_back_advice = __webpack_require__(38110);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
@@ -20130,8 +20136,8 @@ var out_of_turn = __webpack_require__(92336);
 var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
-// EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
-var plan = __webpack_require__(47863);
+// EXTERNAL MODULE: ./lib/core/plan/plan.js
+var plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/unfinished.js + 1 modules
 var unfinished = __webpack_require__(99717);
 // EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
@@ -21503,7 +21509,7 @@ function computeDisruption(host, steps) {
     const starts = steps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsService */ .xv);
     const wasDrainedEarlier = host.isCordonedByUs && host.hasFenceFile;
     const drain = steps.find((step) => step.action === 'drain');
-    const drains = drain === undefined ? wasDrainedEarlier && stops : drain.keepsPods !== true;
+    const drains = drain === undefined ? wasDrainedEarlier && stops : drain.onlyCordons !== true;
     const endsRunningJobs = drain === undefined ? stops : !drain.waits;
     return { host: host.name, drains, stops, starts, interrupts: endsRunningJobs && !wasDrainedEarlier };
 }
@@ -21573,7 +21579,7 @@ function assessStep(facts, step, voters, healthyBefore) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   x: () => (/* binding */ joinPlans)
 /* harmony export */ });
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47863);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74940);
 /* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(86158);
 /* harmony import */ var _running_versions_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(28839);
 
@@ -21907,91 +21913,26 @@ function pendingChange(facts, host, edit) {
 
 /***/ }),
 
-/***/ 47863:
+/***/ 74940:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  n7: () => (/* binding */ emptyPlan),
-  tQ: () => (/* binding */ findUnconfirmedHosts),
-  XS: () => (/* binding */ hasBegunSteps),
-  Lz: () => (/* binding */ toleranceOf),
-  Qs: () => (/* binding */ unguardedServers),
-  yi: () => (/* binding */ withPreflight)
-});
-
-// EXTERNAL MODULE: ./lib/core/preflight/check.js
-var check = __webpack_require__(7063);
-// EXTERNAL MODULE: ./lib/core/state/etcd/members.js + 3 modules
-var members = __webpack_require__(57735);
-// EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
-var facts = __webpack_require__(82032);
-// EXTERNAL MODULE: ./lib/core/state/observed/known.js
-var known = __webpack_require__(19209);
-// EXTERNAL MODULE: ./lib/core/state/restart/outdated-settings.js
-var outdated_settings = __webpack_require__(2351);
-// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
-var progress = __webpack_require__(32491);
-// EXTERNAL MODULE: ./lib/core/text/lists.js
-var lists = __webpack_require__(35498);
-// EXTERNAL MODULE: ./lib/core/plan/outline/impact.js
-var impact = __webpack_require__(86158);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unknown-state.js
-var unknown_state = __webpack_require__(66482);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
-// EXTERNAL MODULE: ./lib/core/operations/advice.js + 1 modules
-var operations_advice = __webpack_require__(85881);
-;// CONCATENATED MODULE: ./lib/core/plan/rules/preflight.js
-
-
-
-
-function preflightRefusals(preflight) {
-    const blocking = preflight.results.filter(({ effect, code }) => effect === 'blocks' && code !== 'membership');
-    const unread = blocking.filter(({ apiError }) => apiError !== undefined);
-    return [
-        ...refuseUnread(preflight, unread),
-        ...blocking.filter((result) => !unread.includes(result)).map((result) => refuse(preflight, result)),
-    ];
-}
-function refuse(preflight, result) {
-    const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
-    const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
-    const isIgnorable = check/* IGNORABLE_CHECKS */.OO.includes(code) && !result.isMandatory;
-    const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${(0,option_names/* formatIgnoreOption */.bz)(code)}.` : '';
-    const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
-    return {
-        code: 'preflight',
-        hosts,
-        ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, { text: `${fix}${override}`, remedy, shown: [] })),
-    };
-}
-function refuseUnread(preflight, results) {
-    const why = results[0]?.apiError;
-    if (why === undefined)
-        return [];
-    const codes = [...new Set(results.map(({ code }) => code))];
-    const text = `Run this again in a minute. Only if the error persists, skip the checks with ${(0,option_names/* formatIgnoreOption */.bz)(...codes)}.`;
-    const advice = (0,operations_advice/* withCause */.wD)((0,unknown_state/* describeSlowApi */.lZ)(why), {
-        text,
-        remedy: remedyFor(preflight, [{ kind: 'wait' }], codes),
-        shown: [],
-    });
-    const hosts = [...new Set(results.flatMap((result) => result.hosts))];
-    return [{ code: 'preflight', hosts, situation: 'slow-api', ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
-}
-function remedyFor({ command }, fix, ignorable) {
-    if (command === undefined || command.kind === 'status')
-        return { actions: fix };
-    const actions = [...fix, command];
-    if (ignorable.length === 0)
-        return { actions };
-    return { actions, fallback: [{ ...command, ignorePreflight: [...(command.ignorePreflight ?? []), ...ignorable] }] };
-}
-
-;// CONCATENATED MODULE: ./lib/core/plan/plan.js
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Lz: () => (/* binding */ toleranceOf),
+/* harmony export */   Qs: () => (/* binding */ unguardedServers),
+/* harmony export */   XS: () => (/* binding */ hasBegunSteps),
+/* harmony export */   n7: () => (/* binding */ emptyPlan),
+/* harmony export */   tQ: () => (/* binding */ findUnconfirmedHosts),
+/* harmony export */   yi: () => (/* binding */ withPreflight)
+/* harmony export */ });
+/* harmony import */ var _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(7063);
+/* harmony import */ var _core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57735);
+/* harmony import */ var _core_state_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(82032);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2351);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
+/* harmony import */ var _outline_impact_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86158);
+/* harmony import */ var _rules_preflight_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97424);
 
 
 
@@ -22005,27 +21946,27 @@ function hasBegunSteps({ steps }) {
     return steps.some(({ state }) => state !== 'to-come');
 }
 function toleranceOf({ after, healthy }) {
-    return healthy - (0,members/* quorumOf */.N)(after.length);
+    return healthy - (0,_core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_1__/* .quorumOf */ .N)(after.length);
 }
 function findUnconfirmedHosts({ hosts }) {
-    const release = (0,lists/* namesOf */.eZ)(hosts.filter((host) => !host.entry.leaving && !(0,progress/* runsVersion */.hu)(host)));
-    if (!hosts.some((host) => (0,outdated_settings/* listComparedFlags */.jM)(host).length > 0))
+    const release = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(hosts.filter((host) => !host.entry.leaving && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsVersion */ .hu)(host)));
+    if (!hosts.some((host) => (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listComparedFlags */ .jM)(host).length > 0))
         return { release };
-    return { release, settings: (0,lists/* namesOf */.eZ)(hosts.filter(outdated_settings/* hasOutdatedSettings */.Cl)) };
+    return { release, settings: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(hosts.filter(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOutdatedSettings */ .Cl)) };
 }
 function unguardedServers(state) {
-    const { hosts } = new facts/* Facts */.A(state);
+    const { hosts } = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .Facts */ .A(state);
     return hosts.filter((host) => isUnguardedServer(host) && !host.needsManualRestart).map(({ name }) => name);
 }
 function isUnguardedServer({ desiredRole, current }) {
     if (desiredRole !== 'server' || current === null)
         return false;
-    const services = (0,known/* valueOr */.dd)(current.services, null);
+    const services = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(current.services, null);
     return services?.server.guarded === false;
 }
 function withPreflight(plan, preflight) {
-    const notes = (0,check/* isBlocked */.lT)(preflight) ? plan.notes.filter(({ code }) => code !== 'leftover-keys') : plan.notes;
-    return { ...plan, preflight, notes, refusals: [...plan.refusals, ...preflightRefusals(preflight)] };
+    const notes = (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_0__/* .isBlocked */ .lT)(preflight) ? plan.notes.filter(({ code }) => code !== 'leftover-keys') : plan.notes;
+    return { ...plan, preflight, notes, refusals: [...plan.refusals, ...(0,_rules_preflight_js__WEBPACK_IMPORTED_MODULE_6__/* .preflightRefusals */ .P)(preflight)] };
 }
 function emptyPlan(cluster) {
     return {
@@ -22033,12 +21974,12 @@ function emptyPlan(cluster) {
         preview: false,
         base: null,
         purpose: [],
-        impact: impact/* NO_IMPACT */.TZ,
+        impact: _outline_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_IMPACT */ .TZ,
         changes: [],
         steps: [],
         refusals: [],
         notes: [],
-        preflight: check/* NOT_RUN */.OG,
+        preflight: _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_0__/* .NOT_RUN */ .OG,
     };
 }
 
@@ -25985,25 +25926,14 @@ function withBackup(action) {
     const role = 'server';
     return [{ action: 'restart-service', role, backsUp: true }, { action: 'await-ready', role }, action];
 }
-function buildDrain({ members, hosts }, { host, action }) {
+function buildDrain({ members }, { host, action }) {
     if (action.action === 'take-out')
         return host.drainAction;
     if (action.action === 'run-command')
-        return { ...host.drainAction, ifLeft: 'restarts' };
-    let drain = host.drainForRestart;
+        return { ...host.drainAction, pods: 'restart' };
     const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion);
-    if (isDowngrade)
-        drain = { ...drain, keepsUnready: true };
-    if (drain.ifLeft === 'restarts')
-        return drain;
-    if (members.nodes?.size === 1)
-        return { ...drain, keepsPods: true };
-    if (action.version === undefined)
-        drain = { ...drain, keepsBlocked: true };
-    else if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(action.version) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(host.nodeVersion))
-        drain = { ...drain, keepsBlocked: true, keepsTied: true };
-    const isOnlyServer = hosts.every((each) => each.isUp('server') === (each === host));
-    return isOnlyServer || isDowngrade ? { ...drain, keepsDns: true } : drain;
+    const drain = { ...host.drainForRestart, ...(isDowngrade && { isDowngrade }) };
+    return drain.pods === 'keep-running' && members.nodes?.size === 1 ? { ...drain, onlyCordons: true } : drain;
 }
 function recordNode(host) {
     return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
@@ -27245,6 +27175,66 @@ const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscal
 
 /***/ }),
 
+/***/ 97424:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   P: () => (/* binding */ preflightRefusals)
+/* harmony export */ });
+/* harmony import */ var _core_diagnosis_cluster_unknown_state_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66482);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85881);
+/* harmony import */ var _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
+
+
+
+
+function preflightRefusals(preflight) {
+    const blocking = preflight.results.filter(({ effect, code }) => effect === 'blocks' && code !== 'membership');
+    const unread = blocking.filter(({ apiError }) => apiError !== undefined);
+    return [
+        ...refuseUnread(preflight, unread),
+        ...blocking.filter((result) => !unread.includes(result)).map((result) => refuse(preflight, result)),
+    ];
+}
+function refuse(preflight, result) {
+    const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
+    const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
+    const isIgnorable = _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .IGNORABLE_CHECKS */ .OO.includes(code) && !result.isMandatory;
+    const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(code)}.` : '';
+    const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
+    return {
+        code: 'preflight',
+        hosts,
+        ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .inlineCommands */ .i5)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)(cause, { text: `${fix}${override}`, remedy, shown: [] })),
+    };
+}
+function refuseUnread(preflight, results) {
+    const why = results[0]?.apiError;
+    if (why === undefined)
+        return [];
+    const codes = [...new Set(results.map(({ code }) => code))];
+    const text = `Run this again in a minute. Only if the error persists, skip the checks with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(...codes)}.`;
+    const advice = (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)((0,_core_diagnosis_cluster_unknown_state_js__WEBPACK_IMPORTED_MODULE_0__/* .describeSlowApi */ .lZ)(why), {
+        text,
+        remedy: remedyFor(preflight, [{ kind: 'wait' }], codes),
+        shown: [],
+    });
+    const hosts = [...new Set(results.flatMap((result) => result.hosts))];
+    return [{ code: 'preflight', hosts, situation: 'slow-api', ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .inlineCommands */ .i5)(advice) }];
+}
+function remedyFor({ command }, fix, ignorable) {
+    if (command === undefined || command.kind === 'status')
+        return { actions: fix };
+    const actions = [...fix, command];
+    if (ignorable.length === 0)
+        return { actions };
+    return { actions, fallback: [{ ...command, ignorePreflight: [...(command.ignorePreflight ?? []), ...ignorable] }] };
+}
+
+
+/***/ }),
+
 /***/ 33185:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -28252,14 +28242,14 @@ function listDisruptedNodes(facts, plan, changing, servers) {
         const ownSteps = plan.stepsOf(host);
         const disruptionIndex = steps.findIndex((step) => step.host === host.name && (0,step_properties/* displacesPods */.n4)(step));
         const endsPods = plan.has(host, 'run-command', 'take-out', 'delete-node', (step) => 'stopsPods' in step);
+        const pods = host.runsUnderSystemd && !endsPods ? 'keep-running' : 'must-leave';
         const drains = ownSteps.filter((step) => step.action === 'drain');
         const restarts = plan.has(host, facts.state.intent.maintenance?.allowsUnchanged ? 'restart-service' : step_properties/* restartsService */.qM);
         return {
-            ...(drains.find(({ ifLeft }) => ifLeft === undefined) ?? drains[0]),
+            ...(drains.find(({ pods }) => pods === 'must-leave') ?? drains[0] ?? { pods }),
             host: host.name,
             node: host.host.nodeName ?? host.name,
             isDrained: plan.has(host, 'drain'),
-            podsSurvive: host.runsUnderSystemd && !endsPods,
             restartsServerContainer: restarts && host.desiredRole === 'server' && !host.runsUnderSystemd,
             upgradesServer: host.desiredRole === 'server' && ownSteps.some(startsNewRelease),
             earlierChanges: nodeChangeIndexes.filter((index) => index < disruptionIndex).length,
@@ -28542,7 +28532,7 @@ function adviseCatchingUp(facts, agent, version) {
 /* harmony export */ });
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
 /* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2186);
-/* harmony import */ var _core_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(47863);
+/* harmony import */ var _core_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74940);
 /* harmony import */ var _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35498);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84957);
@@ -29316,8 +29306,8 @@ var preflight = __webpack_require__(5544);
 var command_properties = __webpack_require__(79785);
 // EXTERNAL MODULE: ./lib/core/operations/step-properties.js
 var step_properties = __webpack_require__(55538);
-// EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
-var plan = __webpack_require__(47863);
+// EXTERNAL MODULE: ./lib/core/plan/plan.js
+var plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/report/step-descriptions.js
 var step_descriptions = __webpack_require__(21688);
 // EXTERNAL MODULE: ./lib/core/report/verdict.js
@@ -29655,7 +29645,7 @@ function listTexts(block) {
 /* harmony export */   $: () => (/* binding */ planToJson)
 /* harmony export */ });
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
-/* harmony import */ var _core_plan_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47863);
+/* harmony import */ var _core_plan_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74940);
 /* harmony import */ var _core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57735);
 /* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(21688);
 
@@ -30521,8 +30511,8 @@ const STEPS = {
     },
     'undo-reset': { describe: ({ host }) => `Put back the datastore that ${host} had before the reset`, seconds: 10 },
     drain: {
-        describe: ({ host, waits, keepsPods }) => {
-            if (keepsPods)
+        describe: ({ host, waits, onlyCordons }) => {
+            if (onlyCordons)
                 return waits ? `Cordon ${host} and wait for its runner jobs` : `Cordon ${host}`;
             return waits ? `Cordon ${host}, wait for its runner jobs and drain it` : `Cordon and drain ${host}`;
         },
@@ -30722,15 +30712,11 @@ function describeMergePrerequisite({ isPullRequest }, { warnings, hosts }) {
 /* harmony export */   XN: () => (/* binding */ describeOwnDisruption),
 /* harmony export */   ZL: () => (/* binding */ describeAvailability)
 /* harmony export */ });
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
-/* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2186);
-/* harmony import */ var _core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64966);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84957);
-/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21688);
-
-
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55538);
+/* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2186);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
+/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(21688);
 
 
 
@@ -30742,13 +30728,13 @@ function describeDisruption(plan, isObserved = true) {
 }
 function describePossibleRestarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent');
-    const containers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'));
+    const containers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'));
     const others = plan.basis?.mayRestart.filter((name) => !containers.includes(name)) ?? [];
     const sentences = [];
     if (containers.length > 0)
-        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
+        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(containers)} may be drained and restarted once, to activate the guards.`);
     if (others.length > 0)
-        sentences.push(`The apply may restart ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
+        sentences.push(`The apply may restart ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(others)}, where an upgrade or other work may be outstanding.`);
     if (plan.basis?.record?.awaitsRemoval)
         sentences.push('If a removed host has come back, the apply stops k3s there.');
     return sentences;
@@ -30771,17 +30757,17 @@ function describeKnownDisruption(plan, nothing) {
     sentences.push(...describeKeptPods(plan), ...describeRepetitions(plan));
     const undrained = restarted.filter((host) => !drained.includes(host));
     if (undrained.length > 0)
-        sentences.push(`k3s restarts on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(undrained)} without a drain.`);
+        sentences.push(`k3s restarts on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(undrained)} without a drain.`);
     sentences.push(describeJobs(interrupted, affected.size));
     if (stopped.length > 0)
-        sentences.push(`k3s stops on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(stopped)}.`);
+        sentences.push(`k3s stops on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(stopped)}.`);
     const starts = describeStarts(plan);
     if (starts !== null)
         sentences.push(starts);
     return sentences.join(' ');
 }
 function describeNoDisruption(plan, nothing) {
-    if ((0,_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__/* .hasGoal */ .st)(plan, 'restore-quorum')) {
+    if ((0,_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'restore-quorum')) {
         return 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
     }
     const starts = describeStarts(plan);
@@ -30794,18 +30780,16 @@ function describeNoDisruption(plan, nothing) {
 function describeStarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent', 'add-server');
     const hosts = plan.impact.started.filter((host) => !added.includes(host));
-    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts)}, and starts again.`;
+    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}, and starts again.`;
 }
 function describeKeptPods({ steps }) {
     const drains = steps.filter((step) => step.action === 'drain');
-    const keeping = drains.filter((drain) => (0,_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu)(drain).length > 0);
+    const keeping = drains.filter(({ pods, onlyCordons }) => pods === 'keep-running' && !onlyCordons);
     if (keeping.length === 0)
         return [];
-    const where = keeping.length === drains.length ? '' : ` on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
-    const reasons = [...new Set(keeping.flatMap(_core_state_pods_fate_js__WEBPACK_IMPORTED_MODULE_3__/* .listReasonsToStay */ .cu))];
-    const anyReason = `${reasons.slice(0, -1).join(', ')} or ${reasons.at(-1)}`;
+    const where = keeping.length === drains.length ? '' : ` on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(keeping.map(({ host }) => host))}`;
     return [
-        `A pod${where} stays and keeps running if its disruption budget refuses for two minutes, or if it ${anyReason}.`,
+        `Only the pods${where} that are free to move are evicted. The others, such as those with a volume, keep running.`,
     ];
 }
 function describeRepetitions(plan) {
@@ -30818,9 +30802,9 @@ function describeRepetitions(plan) {
     const drainedTwice = plan.impact.drained.filter((host) => drainsByHost.get(host)?.length === 2 && !restartedTwice.includes(host));
     const sentences = [];
     if (restartedTwice.length > 0)
-        sentences.push(`k3s restarts twice on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(restartedTwice)}.`);
+        sentences.push(`k3s restarts twice on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(restartedTwice)}.`);
     if (drainedTwice.length > 0)
-        sentences.push(`A second drain follows on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(drainedTwice)}.`);
+        sentences.push(`A second drain follows on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(drainedTwice)}.`);
     return sentences;
 }
 function describeJobs(interrupted, affectedCount) {
@@ -30828,16 +30812,16 @@ function describeJobs(interrupted, affectedCount) {
         return 'Running GitHub Actions jobs may be interrupted.';
     if (interrupted.length === 0)
         return 'GitHub Actions jobs finish first.';
-    return `GitHub Actions jobs finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(interrupted)}.`;
+    return `GitHub Actions jobs finish first, except on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(interrupted)}.`;
 }
 function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged)) {
         return 'Each node is drained in its turn, whether or not the command restarts k3s.';
     }
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(drained);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(drained);
     if (drained.length === 1)
         return `${names} is drained.`;
-    const sequential = new Set([...restarted, ...(0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed'])]);
+    const sequential = new Set([...restarted, ...(0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed'])]);
     const order = drained.every((host) => sequential.has(host)) ? ', one at a time' : '';
     const inPurpose = new Set(purpose.flatMap(({ hosts }) => hosts));
     if (drained.length === 2 && inPurpose.size === 2 && drained.every((host) => inPurpose.has(host))) {
@@ -30845,7 +30829,7 @@ function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     }
     const restartsSameNodes = drained.join() === restarted.join();
     if (restartsSameNodes)
-        return `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
+        return `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
     const restarts = restarted.length > 1 ? `, and ${restarted.length} nodes restart` : '';
     return `${names} are drained${order}${restarts}.`;
 }
@@ -30870,13 +30854,13 @@ function describeAvailability({ steps, impact: { availability } }) {
 }
 function describeOutage(servers, steps) {
     const restart = servers.length === 1 ? 'restarts' : 'restart';
-    const outage = `The API is unavailable for about a minute while ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(servers)} ${restart}.`;
+    const outage = `The API is unavailable for about a minute while ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(servers)} ${restart}.`;
     if (!steps.some((step) => 'backsUp' in step))
         return outage;
     const backup = `${outage} Its SQLite datastore and token are first copied to a backup on that host`;
     if (!steps.some((step) => 'toEtcd' in step))
         return `${backup}.`;
-    return `${backup}, because k3s cannot migrate back from etcd. Afterwards, pods that kept running can miss changes until you run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('restart')}.`;
+    return `${backup}, because k3s cannot migrate back from etcd. Afterwards, pods that kept running can miss changes until you restart them.`;
 }
 function describeFaultTolerance(availability, steps) {
     const { lowestTolerance, finalTolerance, stepsWithoutTolerance } = availability;
@@ -30890,7 +30874,7 @@ function describeFaultTolerance(availability, steps) {
     return `For about ${formatTypicalDuration(exposedSteps)}, any server failure makes the API unavailable.`;
 }
 function formatTypicalDuration(steps) {
-    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .typicalSecondsOf */ .V)(step), 0) / 60);
+    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .typicalSecondsOf */ .V)(step), 0) / 60);
     return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
 }
 
@@ -30916,8 +30900,8 @@ var remedy = __webpack_require__(63412);
 var taints = __webpack_require__(38040);
 // EXTERNAL MODULE: ./lib/core/plan/outline/goals.js
 var outline_goals = __webpack_require__(2186);
-// EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
-var plan_plan = __webpack_require__(47863);
+// EXTERNAL MODULE: ./lib/core/plan/plan.js
+var plan_plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/text/sentences.js
 var sentences = __webpack_require__(84957);
 // EXTERNAL MODULE: ./lib/core/report/block.js
@@ -33969,13 +33953,13 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50264);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3126);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(79098);
+/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(79098);
 /* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55538);
 /* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74145);
 /* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81098);
 /* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19209);
 /* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
-/* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(53412);
+/* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(53412);
 /* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85324);
 /* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(46463);
 
@@ -34244,15 +34228,17 @@ class HostFacts {
     get drainAction() {
         const { intent } = this.#state;
         const waitsForJobs = intent.drain === 'wait';
-        const action = { action: 'drain', waits: waitsForJobs };
+        const action = {
+            action: 'drain',
+            waits: waitsForJobs,
+            pods: 'must-leave',
+        };
         if (waitsForJobs && this.isApiReady)
             action.stopsApi = true;
         const isShortOfMemory = this.service('server')?.regradeLevel !== undefined;
         if (isShortOfMemory && this.needsMemberRemoval && !this.isTakenOut)
             action.takesCordon = true;
-        if ((0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .ignoresCheck */ .Y)(intent, 'cluster-dns'))
-            action.keepsDns = true;
-        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_13__/* .DRAIN_CHECKS */ .r.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .ignoresCheck */ .Y)(intent, check));
+        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_12__/* .DRAIN_CHECKS */ .r.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__/* .ignoresCheck */ .Y)(intent, check));
         if (overrides.length > 0)
             action.overrides = overrides;
         const isBeingPromoted = this.desiredRole === 'server' && this.node?.hasServerMetadata === false;
@@ -34261,7 +34247,7 @@ class HostFacts {
         return action;
     }
     get drainForRestart() {
-        return { ...this.drainAction, ifLeft: this.runsUnderSystemd ? 'runs-on' : 'restarts' };
+        return { ...this.drainAction, pods: this.runsUnderSystemd ? 'keep-running' : 'restart' };
     }
     get doneSteps() {
         return stepsByHost(this.#state.observed.done).get(this.name) ?? [];
@@ -35842,8 +35828,11 @@ function newestSnapshot({ datastores }, hosts) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   A$: () => (/* binding */ adviseOnBarePods),
 /* harmony export */   AJ: () => (/* binding */ adviseOnJobs),
+/* harmony export */   HZ: () => (/* binding */ adviseToWait),
 /* harmony export */   c0: () => (/* binding */ describeBudgets),
 /* harmony export */   mo: () => (/* binding */ offerBudgetOverride),
+/* harmony export */   rI: () => (/* binding */ offerConsentForFiles),
+/* harmony export */   ri: () => (/* binding */ adviseOnFiles),
 /* harmony export */   y9: () => (/* binding */ adviseOnBudgets)
 /* harmony export */ });
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
@@ -35852,8 +35841,18 @@ function newestSnapshot({ datastores }, hosts) {
 
 
 
+const CONSENT = `give it the annotation ${_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .SAFE_TO_EVICT */ .gG}: "true"`;
 function adviseOnBarePods() {
-    return `Run such a pod from a Deployment or StatefulSet, or delete it. To let the drain delete it, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('bare-pods')}.`;
+    return `Run such a pod from a Deployment or StatefulSet, or delete it. To let every drain delete it, ${CONSENT}. For one run, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('bare-pods')}.`;
+}
+function offerConsentForFiles() {
+    return `If all nodes share a pod's hostPath, or the pod can do without it, ${CONSENT}.`;
+}
+function adviseOnFiles(node) {
+    return `Tie such a pod to its node with the nodeSelector kubernetes.io/hostname: ${node}. ${offerConsentForFiles()} To leave the files behind in this run, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('local-volumes')}.`;
+}
+function adviseToWait() {
+    return `Wait, and run this again, or increase ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionToChange */ .fN)('drain-timeout')}.`;
 }
 function adviseOnJobs() {
     return `Retry when they have finished, or increase ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionToChange */ .fN)('drain-timeout')}. To interrupt them, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('jobs')}.`;
@@ -35875,11 +35874,12 @@ function chooseEdit(pod, { budgets, otherNodes }) {
         return ['Make only one budget select ', (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .keyOf */ .TN)(pod), '.'];
     const name = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .keyOf */ .TN)(budget);
     if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isInstanceManager */ .Ng)(pod)) {
-        const fix = 'Give each volume a replica on another node, or change the setting node-drain-policy.';
-        return ['Longhorn keeps the budget ', name, ` while a volume is attached there or has no other replica. ${fix}`];
+        return ['Longhorn keeps the budget ', name, ' while a volume is attached there or has no other healthy replica.'];
     }
     if (budget.owner !== null) {
         const owner = `${budget.owner.kind} ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .keyOf */ .TN)({ ...budget, name: budget.owner.name })}`;
+        if (budget.isPause)
+            return ['The status of ', owner, ' shows why its operator has paused evictions.'];
         if (budget.owner.apiVersion?.startsWith('postgresql.cnpg.io/'))
             return ['Set enablePDB: false in ', owner, ', or add a healthy instance on another node.'];
         return ['An operator would undo an edit of the budget, so turn the budget off in ', owner, '.'];
@@ -36070,10 +36070,11 @@ function scaleDnsArguments(replicas) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   AJ: () => (/* binding */ isAwaited),
+/* harmony export */   Kf: () => (/* binding */ risksReplicas),
 /* harmony export */   WK: () => (/* binding */ isRunningHelm),
+/* harmony export */   Wn: () => (/* binding */ awaitsOperator),
 /* harmony export */   ZU: () => (/* binding */ selectDue),
 /* harmony export */   _m: () => (/* binding */ isBarePod),
-/* harmony export */   cu: () => (/* binding */ listReasonsToStay),
 /* harmony export */   ez: () => (/* binding */ REASONS),
 /* harmony export */   fG: () => (/* binding */ decideFate),
 /* harmony export */   vX: () => (/* binding */ BLOCKED_SECONDS)
@@ -36092,7 +36093,6 @@ const REASONS = {
     bare: 'has no controller',
     job: 'runs a Job',
     files: 'has hostPath data',
-    tied: 'fits no other node',
 };
 function decideFate(pod, rules, around) {
     const stays = (why) => ({ kind: 'stays', why });
@@ -36100,35 +36100,58 @@ function decideFate(pod, rules, around) {
         return stays('belongs to its node');
     if (isAwaited(pod, rules, around))
         return { kind: 'awaited' };
-    if (rules.keepsPods)
-        return stays('has no other node');
-    if (rules.keepsDns && (0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isDnsPod */ .Lu)(pod))
+    if ((0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isDnsPod */ .Lu)(pod) && staysForDns(pod, rules, around))
         return stays('serves DNS');
+    const anchor = findAnchor(pod, around);
     let loss = null;
-    if (isBarePod(pod, around)) {
-        const obstacle = explainWhyCannotStay(pod, rules, around);
+    if (rules.pods === 'keep-running') {
+        const why = anchor?.why ?? explainWhyNotFree(pod, around);
+        if (why !== null)
+            return stays(why);
+    }
+    else if (anchor !== null) {
+        const obstacle = explainWhyCannotStay(pod, anchor, rules, around);
         if (obstacle === null)
-            return stays(REASONS.bare);
-        if (!rules.overrides?.includes('bare-pods'))
-            return { kind: 'refused', why: obstacle };
-        loss = REASONS.bare;
+            return stays(anchor.why);
+        const isAllowed = pod.isSafeToEvict || rules.overrides?.includes(anchor.check);
+        if (!isAllowed)
+            return { kind: 'refused', why: obstacle, check: anchor.check };
+        loss = anchor.why;
     }
     else if (isJobAtWork(pod, around)) {
-        if (rules.keepsBlocked)
-            return stays(REASONS.job);
         loss = REASONS.job;
     }
-    if (rules.keepsBlocked && isWorkload(pod, around)) {
-        const canMove = around.otherNodes.admits(pod);
-        if (!canMove && rules.keepsTied)
-            return stays(REASONS.tied);
-        if (canMove && (0,_host_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .listOwnPaths */ .p)(pod).length > 0)
-            return stays(REASONS.files);
-    }
-    return { kind: 'evicted', turn: turnOf(pod, loss, around), ifBlocked: decideIfBlocked(pod, rules), loss };
+    return { kind: 'evicted', turn: turnOf(pod, loss, around), ifBlocked: decideIfBlocked(pod, rules, around), loss };
 }
-function listReasonsToStay({ keepsBlocked, keepsTied }) {
-    return keepsBlocked ? Object.values(REASONS).filter((reason) => keepsTied || reason !== REASONS.tied) : [];
+function staysForDns(pod, { pods, overrides }, { otherNodes }) {
+    if (pods === 'keep-running' || overrides?.includes('cluster-dns'))
+        return true;
+    const isReplaceable = (pod.controller !== null || (0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod)) && otherNodes.admits(pod);
+    return pod.ready && !isReplaceable && !otherNodes.reachablePods.some((other) => other.ready && (0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isDnsPod */ .Lu)(other));
+}
+function findAnchor(pod, around) {
+    if (isBarePod(pod, around))
+        return { why: REASONS.bare, check: 'bare-pods' };
+    if (!isWorkload(pod, around) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isJobPod */ .NH)(pod) || pod.isSafeToEvict)
+        return null;
+    const { otherNodes } = around;
+    const hasFiles = (0,_host_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .listOwnPaths */ .pm)(pod).length > 0 || otherNodes.claimedPaths(pod).some(_host_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .mayHoldData */ .VL);
+    return hasFiles && otherNodes.mayAdmitLater(pod) ? { why: REASONS.files, check: 'local-volumes' } : null;
+}
+function explainWhyNotFree(pod, around) {
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isActivePod */ .OV)(pod) || around.isRunner(pod))
+        return null;
+    if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isJobPod */ .NH)(pod))
+        return REASONS.job;
+    if (pod.claims.length > 0)
+        return 'has a volume';
+    if (pod.usesDevice)
+        return 'uses a device';
+    if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isReplica */ .Pk)(pod))
+        return 'belongs to an operator';
+    if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .isBlockedByBudget */ .Pc)(pod, around.budgets))
+        return 'is blocked by its disruption budget';
+    return around.otherNodes.admits(pod) ? null : 'fits no other node';
 }
 function isWorkload(pod, { isRunner }) {
     return (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isActivePod */ .OV)(pod) && !isRunner(pod) && !(0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isVolumeHelper */ .J1)(pod);
@@ -36136,25 +36159,20 @@ function isWorkload(pod, { isRunner }) {
 function isBarePod(pod, view) {
     return pod.controller === null && isWorkload(pod, view);
 }
-function explainWhyCannotStay(pod, rules, { otherNodes, budgets }) {
-    if (rules.keepsBlocked)
-        return null;
-    if (rules.ifLeft === undefined)
-        return REASONS.bare;
-    if (otherNodes.mayAttachVolume(pod))
-        return `${REASONS.bare}, and its volume must be detached`;
-    if (rules.ifLeft === 'runs-on')
-        return null;
+function explainWhyCannotStay(pod, { why }, rules, around) {
+    if (rules.pods === 'must-leave')
+        return why;
+    if (around.otherNodes.mayAttachVolume(pod))
+        return `${why}, and its volume must be detached`;
     if (!pod.restarts)
-        return `${REASONS.bare}, and its restartPolicy is Never`;
-    const isProtected = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).length > 0 && !rules.overrides?.includes('disruption-budgets');
-    return isProtected ? `${REASONS.bare}, and a restart would bypass its disruption budget` : null;
+        return `${why}, and its restartPolicy is Never`;
+    const isProtected = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, around.budgets).length > 0 && !rules.overrides?.includes('disruption-budgets');
+    return isProtected ? `${why}, and a restart would bypass its disruption budget` : null;
 }
 function isAwaited(pod, rules, view) {
     if (isRunningHelm(pod))
         return true;
-    const wouldEnd = !rules.keepsPods && !rules.keepsBlocked;
-    return wouldEnd && rules.waits && !rules.overrides?.includes('jobs') && isJobAtWork(pod, view);
+    return rules.pods !== 'keep-running' && rules.waits && !rules.overrides?.includes('jobs') && isJobAtWork(pod, view);
 }
 const isBackingOff = ({ waitingReason }) => /BackOff|Err/.test(waitingReason);
 function isJobAtWork(pod, view) {
@@ -36167,11 +36185,21 @@ function isRunningHelm(pod) {
     const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
     return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
 }
-function decideIfBlocked(pod, rules) {
-    const { keepsBlocked, keepsUnready, ifLeft, overrides } = rules;
-    if (keepsBlocked || (ifLeft !== undefined && !pod.ready && (keepsUnready || isBackingOff(pod))))
+function decideIfBlocked(pod, rules, { budgets }) {
+    if (rules.pods === 'keep-running')
         return 'stays';
-    return overrides?.includes('disruption-budgets') ? 'deleted' : 'fails';
+    if (rules.pods === 'restart' && !pod.ready && (rules.isDowngrade || isBackingOff(pod)))
+        return 'stays';
+    const guardsData = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isInstanceManager */ .Ng)(pod) || (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).some(({ isPause }) => isPause);
+    const isAllowed = guardsData ? risksReplicas(rules) : rules.overrides?.includes('disruption-budgets');
+    return isAllowed ? 'deleted' : 'fails';
+}
+function risksReplicas({ overrides = [] }) {
+    return overrides.includes('disruption-budgets') && overrides.includes('local-volumes');
+}
+function awaitsOperator(pod, budgets) {
+    const [budget, ...others] = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets);
+    return budget !== undefined && others.length === 0 && (budget.owner !== null || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isLonghornPod */ .P9)(pod));
 }
 const [FIRST, SECOND, LAST] = [0, 1, 2];
 function turnOf(pod, loss, { budgets, otherNodes }) {
@@ -36262,8 +36290,9 @@ function listTrials(groups, seen, node, { nodes }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   D: () => (/* binding */ listHostPaths),
-/* harmony export */   p: () => (/* binding */ listOwnPaths)
+/* harmony export */   D$: () => (/* binding */ listHostPaths),
+/* harmony export */   VL: () => (/* binding */ mayHoldData),
+/* harmony export */   pm: () => (/* binding */ listOwnPaths)
 /* harmony export */ });
 /* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19209);
 /* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71623);
@@ -36275,18 +36304,22 @@ const SYSTEM_PATHS = [
     /^\/(?:etc|var\/lib)\/(?:kubelet|kubernetes|cni|calico|containerd|docker|systemd|iscsi|udev)(?:\/|$)/,
     /^\/(?:etc\/(?:rancher|ssl|pki)|(?:etc|usr\/local\/share)\/ca-certificates|var\/lib\/rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
     /^\/etc\/(?:localtime|timezone|machine-id|\w+-release|hosts|hostname|resolv\.conf|passwd|group)$/,
+    /\.sock$|\/rook\/(?:exporter|[^/]+\/(?:log|crash))$/,
 ];
+function mayHoldData(path) {
+    return path !== '' && !SYSTEM_PATHS.some((each) => each.test(path));
+}
 function listOwnPaths(pod) {
     if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isLonghornPod */ .P9)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .isVolumeHelper */ .J1)(pod))
         return [];
-    return pod.hostPaths.filter((path) => !SYSTEM_PATHS.some((each) => each.test(path)));
+    return pod.hostPaths.filter(mayHoldData);
 }
 function listHostPaths({ pods, runners }, node) {
     const isRunner = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .createRunnerTest */ .zA)(runners.kind === 'known' ? runners.value : []);
     return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(pods, []).flatMap((pod) => {
         if (pod.node !== node)
             return [];
-        const isData = pod.controller?.kind !== 'DaemonSet' && !isRunner(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod);
+        const isData = pod.controller?.kind !== 'DaemonSet' && !pod.isSafeToEvict && !isRunner(pod) && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .hasRunnerOwner */ .QP)(pod);
         return listOwnPaths(pod).map((path) => ({ path, name: `pod ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_0__/* .keyOf */ .TN)(pod)}`, isData }));
     });
 }
@@ -36445,6 +36478,13 @@ class Placement {
     admits(pod) {
         return this.nodeFor(pod) !== undefined;
     }
+    mayAdmitLater(pod) {
+        const obstacleOn = this.#obstacleFinder({ ...pod, requests: { cpu: 0, memory: 0 } });
+        return this.nodes.some((node) => obstacleOn(asReadyAndUncordoned(node)) === null);
+    }
+    get reachablePods() {
+        return this.nodes.flatMap(({ name, ready }) => (ready && this.#residents.get(name)) || []);
+    }
     assign(pod, node) {
         this.#residents.set(node, [...(this.#residents.get(node) ?? []), pod]);
     }
@@ -36452,8 +36492,10 @@ class Placement {
         return (this.nodes.length > 0 && this.nodes.map(this.#obstacleFinder(pod)).every((obstacle) => obstacle === NO_VOLUME));
     }
     mayAttachVolume(pod) {
-        const directories = this.#volumesOf(pod).filter(({ path }) => path !== '');
-        return pod.claims.length + pod.ephemeralClaims.length > directories.length;
+        return pod.claims.length + pod.ephemeralClaims.length > this.claimedPaths(pod).length;
+    }
+    claimedPaths(pod) {
+        return this.#volumesOf(pod).flatMap(({ path }) => path || []);
     }
     explain(pod) {
         if (this.nodes.length === 0)
@@ -36573,6 +36615,7 @@ function describeUnschedulable(workloads) {
 /* harmony export */   eG: () => (/* binding */ SYSTEM_NAMESPACE),
 /* harmony export */   ex: () => (/* binding */ isEvictable),
 /* harmony export */   fy: () => (/* binding */ isTerminating),
+/* harmony export */   gG: () => (/* binding */ SAFE_TO_EVICT),
 /* harmony export */   zA: () => (/* binding */ createRunnerTest)
 /* harmony export */ });
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35498);
@@ -36580,6 +36623,7 @@ function describeUnschedulable(workloads) {
 
 
 const WORKFLOW_LABEL = 'runner-pod';
+const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 const SYSTEM_NAMESPACE = 'kube-system';
 function keyOf({ namespace, name }) {
     return `${namespace}/${name}`;
@@ -36620,7 +36664,7 @@ function isReplica({ controller }) {
     return controller?.kind === 'ReplicaSet' || controller?.kind === 'StatefulSet';
 }
 function isVolumeHelper({ name }) {
-    return /^(?:helper-pod-create|helper-pod-delete|init|cleanup)-pvc-/.test(name);
+    return /^(?:helper-pod-create|helper-pod-delete|init|quota|cleanup)-pvc-/.test(name);
 }
 function isInstanceManager({ controller }) {
     return controller?.kind === 'InstanceManager';
@@ -38020,7 +38064,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 32388:
+/***/ 46711:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -44795,12 +44839,64 @@ async function syncTaints(servers, node, { add, remove }) {
 
 // EXTERNAL MODULE: ./lib/core/state/pods/dns.js
 var pods_dns = __webpack_require__(58889);
-// EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
-var scheduling = __webpack_require__(38846);
 // EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
 var pods_workloads = __webpack_require__(71623);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/poll.js
 var poll = __webpack_require__(11699);
+// EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
+var scheduling = __webpack_require__(38846);
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/longhorn.js
+
+
+
+const REPLICAS = (0,query/* query */.P)(['replicas.longhorn.io', '--all-namespaces'], {
+    volume: '.spec.volumeName',
+    node: '.spec.nodeID',
+    healthyAt: '.spec.healthyAt',
+    failedAt: '.spec.failedAt',
+    desired: '.spec.desireState',
+}, ({ volume, node, healthyAt, failedAt, desired }) => ({
+    volume,
+    node,
+    isHealthy: failedAt === '' && healthyAt !== '',
+    isBuilding: failedAt === '' && healthyAt === '' && node !== '' && desired === 'running',
+}));
+const VOLUMES = (0,query/* query */.P)(['volumes.longhorn.io', '--all-namespaces'], {
+    name: '.metadata.name',
+    namespace: '.status.kubernetesStatus.namespace',
+    claim: '.status.kubernetesStatus.pvcName',
+    attachedTo: '.status.currentNodeID',
+    locality: '.spec.dataLocality',
+    robustness: '.status.robustness',
+    scheduled: '.status.conditions[?(@.type=="Scheduled")].status',
+}, (cells) => cells);
+const POLICY = (0,query/* query */.P)(['settings.longhorn.io', '--all-namespaces', '--field-selector=metadata.name=node-drain-policy'], { value: '.value' }, ({ value }) => value);
+async function observeLonghorn(kubectl) {
+    const results = await kubectl.run([REPLICAS, VOLUMES, POLICY]);
+    const [replicas, volumes] = [(0,query/* parseIfInstalled */.Pe)(REPLICAS, results[0]), (0,query/* parseIfInstalled */.Pe)(VOLUMES, results[1])];
+    const policy = (0,query/* parseIfInstalled */.Pe)(POLICY, results[2]);
+    if (replicas.kind === 'unknown')
+        return replicas;
+    if (volumes.kind === 'unknown')
+        return volumes;
+    if (policy.kind === 'unknown')
+        return policy;
+    const byName = new Map(volumes.value.map((volume) => [volume.name, volume]));
+    return (0,known/* known */.eO)({
+        policy: policy.value.join(),
+        volumes: [...Map.groupBy(replicas.value, ({ volume }) => volume)].map(([name, own]) => {
+            const { namespace = '', claim, attachedTo = '', locality, robustness, scheduled } = byName.get(name) ?? {};
+            return {
+                name: claim ? (0,pods_workloads/* keyOf */.TN)({ namespace, name: claim }) : name,
+                healthyOn: own.flatMap(({ node, isHealthy }) => (isHealthy ? node : [])),
+                attachedTo,
+                isPinned: locality === 'strict-local',
+                isRebuilding: own.some(({ isBuilding }) => isBuilding) || (robustness === 'degraded' && scheduled !== 'False'),
+            };
+        }),
+    });
+}
+
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/workloads.js
 
 
@@ -44847,6 +44943,7 @@ const POD_FIELDS = {
     owners: '.metadata.ownerReferences',
     deletionTimestamp: '.metadata.deletionTimestamp',
     finalizers: '.metadata.finalizers',
+    safeToEvict: (0,table/* annotationField */.MX)(pods_workloads/* SAFE_TO_EVICT */.gG),
     node: '.spec.nodeName',
     restartPolicy: '.spec.restartPolicy',
     created: '.metadata.creationTimestamp',
@@ -44867,6 +44964,7 @@ function podQuery(...filters) {
     return (0,query/* query */.P)(['pods', '--all-namespaces', ...filters], POD_FIELDS, (cells) => {
         const { uid, node, phase, deletionTimestamp } = cells;
         const mounted = (0,query/* json */.Pq)(cells.volumes, []);
+        const hostPaths = mounted.flatMap(({ hostPath }) => hostPath ?? []);
         return {
             ...parsePlaceable(cells),
             uid,
@@ -44878,7 +44976,9 @@ function podQuery(...filters) {
             controller: parseController(cells.owners),
             finalizers: (0,query/* json */.Pq)(cells.finalizers, []),
             ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
-            hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
+            hostPaths: hostPaths.flatMap(({ path, type = '' }) => (/Socket|Device/.test(type) ? [] : path)),
+            usesDevice: hostPaths.some(({ path }) => path.startsWith('/dev/')),
+            isSafeToEvict: cells.safeToEvict === 'true',
             restarts: cells.restartPolicy !== 'Never',
             startedAt: Date.parse(cells.started || cells.created),
             previousStartAt: Math.max(...cells.previous.split(' ').map((each) => Date.parse(each) || 0)),
@@ -44921,6 +45021,7 @@ const BUDGETS = (0,query/* query */.P)(['poddisruptionbudgets.policy', '--all-na
         owner: (0,query/* json */.Pq)(cells.owners, [])[0] ?? null,
         fault: reason === 'SyncFailed' ? message : null,
         isRelative: cells.maxUnavailable !== '' || cells.minAvailable.endsWith('%'),
+        isPause: cells.owners !== '' && cells.maxUnavailable === '0',
         exemptsUnready: cells.policy === 'AlwaysAllow' || (desired > 0 && Number(cells.healthy) >= desired),
     };
 });
@@ -44942,7 +45043,7 @@ const NODES = (0,query/* query */.P)(['nodes'], {
     allocatable: sumResources(cells.cpu, cells.memory),
     awaited: Object.keys(parseBaseline(cells.baseline) ?? {}),
 }));
-const VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
+const workloads_VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     name: '.metadata.name',
     claim: '.spec.claimRef',
     nodeAffinity: '.spec.nodeAffinity.required.nodeSelectorTerms',
@@ -44956,11 +45057,10 @@ const VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     isReleased: phase === 'Released',
     isRetained: policy === 'Retain',
     nodeAffinity: (0,query/* json */.Pq)(nodeAffinity, null),
-    isHostPath: hostPath !== '',
     path: hostPath || localPath,
 }));
 async function observeOtherNodes(kubectl, node) {
-    const lists = (0,query/* combine */.kg)({ Pod: podQuery(), Node: NODES, PersistentVolume: VOLUMES });
+    const lists = (0,query/* combine */.kg)({ Pod: podQuery(), Node: NODES, PersistentVolume: workloads_VOLUMES });
     const listed = lists.parse((await kubectl.run([lists]))[0]);
     if (listed.kind === 'unknown')
         return listed;
@@ -44999,16 +45099,16 @@ async function observeDns(kubectl, pods) {
 const OBSERVE_SECONDS = 90;
 async function observeWorkloads(kubectl, selector) {
     const selected = runnerQuery(selector);
-    const lists = (0,query/* combine */.kg)({ Pod: podQuery(), Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
+    const lists = (0,query/* combine */.kg)({ Pod: podQuery(), Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: workloads_VOLUMES });
     const [sets, listed, runners] = await kubectl.run([SCALE_SETS, lists, selected], OBSERVE_SECONDS);
     const pods = lists.parseKind('Pod', listed);
-    const lacksController = sets?.kind === 'refused' && sets.why.includes(kubectl_kubectl/* UNKNOWN_TYPE */.qz);
     const why = selectorError(runners);
     return {
         runners: why === null ? selected.parse(runners) : { kind: 'invalid', why },
         pods,
-        scaleSets: lacksController ? (0,known/* known */.eO)([]) : SCALE_SETS.parse(sets),
+        scaleSets: (0,query/* parseIfInstalled */.Pe)(SCALE_SETS, sets),
         dns: await observeDns(kubectl, pods),
+        longhorn: (0,known/* valueOr */.dd)(pods, []).some(pods_workloads/* isInstanceManager */.Ng) ? await observeLonghorn(kubectl) : undefined,
         nodes: lists.parseKind('Node', listed),
         budgets: lists.parseKind('PodDisruptionBudget', listed),
         volumes: lists.parseKind('PersistentVolume', listed),
@@ -45042,24 +45142,19 @@ async function findOwnNodes(kubectl, candidates) {
 
 
 
-
 const HASH_LABEL = 'pod-template-hash';
 const DNS_PODS = podQuery(`--selector=${pods_dns/* DNS_SELECTOR */.OW}`);
 class DnsHandover {
-    keepsPods;
     #servers;
     #node;
     #options;
     #awaitsReplacement = false;
-    constructor(servers, node, keepsPods, options) {
-        this.keepsPods = keepsPods;
+    constructor(servers, node, options) {
         this.#servers = servers;
         this.#node = node;
         this.#options = options;
     }
     async beforeEviction() {
-        if (this.keepsPods)
-            return step_result.OK;
         const result = await this.#untilReadyElsewhere((dns) => this.#startReplacement(dns));
         if (result.ok || !result.hasTimedOut)
             return result;
@@ -45074,11 +45169,6 @@ class DnsHandover {
         const pod = local.find(pods_dns/* isReleased */.OZ) ?? local[0];
         if (pod === undefined)
             return step_result.OK;
-        const isBare = pod.controller === null && !(0,pods_dns/* isReleased */.OZ)(pod);
-        if (isBare || !new scheduling/* Placement */.W(dns.otherNodes, [], []).admits(pod)) {
-            this.keepsPods = true;
-            return step_result.OK;
-        }
         if ((0,pods_dns/* isReleased */.OZ)(pod) || this.#options.signal.aborted)
             return this.#wait(dns);
         const hash = pod.labels[HASH_LABEL];
@@ -45111,7 +45201,7 @@ class DnsHandover {
             return nodes;
         const otherNodes = nodes.value.filter(({ name }) => name !== this.#node);
         const isReadyElsewhere = (0,pods_dns/* readyDnsPods */.pt)(pods.value, otherNodes).length > 0;
-        return (0,known/* known */.eO)({ pods: pods.value.filter(pods_dns/* isDnsPod */.Lu), otherNodes, isReadyElsewhere });
+        return (0,known/* known */.eO)({ pods: pods.value.filter(pods_dns/* isDnsPod */.Lu), isReadyElsewhere });
     }
 }
 async function endHandover(servers, listed) {
@@ -45226,6 +45316,11 @@ var running_time = __webpack_require__(92432);
 var advice = __webpack_require__(28076);
 // EXTERNAL MODULE: ./lib/core/state/pods/fate.js
 var pods_fate = __webpack_require__(64966);
+;// CONCATENATED MODULE: ./lib/core/state/pods/longhorn.js
+function listRebuilds({ volumes }, node) {
+    return volumes.flatMap(({ name, healthyOn, isRebuilding }) => (isRebuilding && healthyOn.includes(node) ? name : []));
+}
+
 // EXTERNAL MODULE: ./lib/core/state/restart/gained-taints.js
 var gained_taints = __webpack_require__(97133);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/api-outage.js
@@ -45358,7 +45453,9 @@ class Eviction {
         return pods.filter((pod) => counts(pod) && !isDone(pod) && !this.#kept.has(pod.uid));
     }
     describeKept(pods) {
-        return pods.filter(({ uid }) => this.#kept.has(uid)).map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${this.#kept.get(pod.uid)})`);
+        return pods
+            .filter((pod) => this.#kept.has(pod.uid) && !(0,pods_dns/* isDnsPod */.Lu)(pod))
+            .map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${this.#kept.get(pod.uid)})`);
     }
     async evict(pods, view, { signal, onError, onDeleted }) {
         if (pods.every((pod) => this.#isLeaving(pod)))
@@ -45397,8 +45494,8 @@ class Eviction {
         for (const pod of pods) {
             const fate = (0,pods_fate/* decideFate */.fG)(pod, this.#mode, around);
             if (fate.kind === 'refused')
-                this.#refused.set(pod.uid, fate.why);
-            if (fate.kind === 'stays')
+                this.#refused.set(pod.uid, fate);
+            if (fate.kind === 'stays' && !this.#isLeaving(pod))
                 this.#kept.set(pod.uid, fate.why);
             if (fate.kind !== 'evicted')
                 continue;
@@ -45419,12 +45516,12 @@ class Eviction {
         return error !== undefined && isBudgetError(error.why) && error.since <= time;
     }
     adviseOn(delays) {
-        const fixes = new Set(delays.flatMap(({ fix }) => fix || []));
         const blocked = delays.flatMap(({ pod, isBlocked }) => (isBlocked ? pod : []));
-        if (blocked.length === 0)
-            return [...fixes];
         const edits = (0,advice/* adviseOnBudgets */.y9)(blocked, { budgets: this.#budgets, otherNodes: this.#otherNodes });
-        return [...fixes, ...edits, (0,advice/* offerBudgetOverride */.mo)()];
+        const fixes = [...new Set(delays.flatMap(({ fix }) => fix || [])), ...edits];
+        if (delays.some(({ isAnnounced }) => isAnnounced))
+            return [(0,advice/* adviseToWait */.HZ)(), ...fixes];
+        return blocked.length === 0 ? fixes : [...fixes, (0,advice/* offerBudgetOverride */.mo)()];
     }
     explainDelays(pods, isNodeReady, now) {
         const rank = (pod) => {
@@ -45441,8 +45538,10 @@ class Eviction {
     }
     #explainRefusal(pod) {
         const refusal = this.#refused.get(pod.uid);
-        if (refusal !== undefined)
-            return { pod, cause: `would be lost: it ${refusal}`, fix: (0,advice/* adviseOnBarePods */.A$)() };
+        if (refusal?.check === 'bare-pods')
+            return { pod, cause: `would be lost: it ${refusal.why}`, fix: (0,advice/* adviseOnBarePods */.A$)() };
+        if (refusal)
+            return { pod, cause: `would lose its files: it ${refusal.why}`, fix: (0,advice/* adviseOnFiles */.ri)(pod.node) };
         const error = this.#errors.get(pod.uid)?.why;
         if (error === undefined)
             return { pod, cause: 'not evicted yet', fix: '' };
@@ -45450,7 +45549,7 @@ class Eviction {
             return { pod, cause: `eviction failed: ${error}`, fix: 'Resolve the eviction error, or delete the pod.' };
         }
         const cause = `blocked by PodDisruptionBudget ${(0,advice/* describeBudgets */.c0)(pod, this.#budgets)}`;
-        return { pod, cause, fix: '', isBlocked: true };
+        return { pod, cause, fix: '', isBlocked: true, isAnnounced: (0,pods_fate/* awaitsOperator */.Wn)(pod, this.#budgets) };
     }
 }
 const isBudgetError = (why) => /disruption ?budget/i.test(why);
@@ -45459,16 +45558,15 @@ function explainTermination(pod, isNodeReady, now) {
         const fix = 'Bring the node back, or run this again: a node that is not Ready is not drained.';
         return { pod, cause: 'cannot terminate because the Node is not Ready', fix };
     }
-    if (!(0,pods_workloads/* isTerminating */.fy)(pod) || Date.parse(pod.deletionTimestamp) + CLEANUP_SECONDS * 1000 > now) {
-        const cause = (0,pods_workloads/* isTerminating */.fy)(pod)
-            ? `terminating, with a grace period until ${pod.deletionTimestamp}`
-            : 'terminating';
+    if (!(0,pods_workloads/* isTerminating */.fy)(pod))
+        return { pod, cause: 'terminating', fix: '' };
+    if (Date.parse(pod.deletionTimestamp) + CLEANUP_SECONDS * 1000 > now)
         return {
             pod,
-            cause,
-            fix: `Set ${(0,option_names/* optionToChange */.fN)('step-timeout')} above the terminationGracePeriodSeconds of the pod.`,
+            cause: `terminating, with a grace period until ${pod.deletionTimestamp}`,
+            fix: '',
+            isAnnounced: true,
         };
-    }
     if (pod.finalizers.length > 0) {
         const fix = 'Check the controller that owns the finalizer.';
         return { pod, cause: `held by the finalizer ${pod.finalizers.join(' and ')}`, fix };
@@ -45653,6 +45751,8 @@ async function listWorkflowPods(servers, own) {
 
 
 
+
+
 const RUNNER_POLL_SECONDS = 5;
 const EVICTION_POLL_SECONDS = 2;
 const REGISTER_SECONDS = 60;
@@ -45713,6 +45813,7 @@ function untilCancelled(signal, work) {
     return Promise.race([work, promise]).finally(() => listener[Symbol.dispose]());
 }
 const isFinal = (round) => 'ok' in round;
+const isUnread = (result) => 'why' in result;
 const pauseAfter = (round) => (isFinal(round) ? 0 : round.pauseSeconds);
 class NodeDrain {
     deletedPods = [];
@@ -45725,6 +45826,7 @@ class NodeDrain {
     #eviction = null;
     #preparedAt = null;
     #isRunner = (0,pods_workloads/* createRunnerTest */.zA)([]);
+    #announcedAt = Number.NEGATIVE_INFINITY;
     #lastReport = '';
     #notReadySince = null;
     constructor(servers, node, mode, options) {
@@ -45732,8 +45834,7 @@ class NodeDrain {
         this.#node = node;
         this.#mode = mode;
         const progress = (text) => this.#report(text);
-        const keepsDnsPods = Boolean(mode.keepsPods || mode.keepsDns);
-        this.#dns = new DnsHandover(servers, node, keepsDnsPods, { ...options, progress });
+        this.#dns = new DnsHandover(servers, node, { ...options, progress });
         this.#options = options;
         this.#startedAt = (0,running_time/* runningTime */.XX)(options);
     }
@@ -45744,12 +45845,12 @@ class NodeDrain {
             const observed = signal.aborted ? null : await (0,running_time/* readAwake */.Wo)(this.#options, () => this.#observe());
             if (observed === null || signal.aborted)
                 return CANCELLED;
-            if (observed.kind === 'known') {
-                const result = await this.#advance(observed.value);
+            const result = observed.kind === 'known' ? await this.#advance(observed.value) : observed;
+            if (!isUnread(result)) {
                 responseDueAt = (0,running_time/* runningTime */.XX)(this.#options) + pauseAfter(result) * 1000;
                 return result;
             }
-            const reason = `Could not list the pods on ${this.#node}: ${observed.why}.`;
+            const reason = `Could not list the pods on ${this.#node}, or what they need: ${result.why}.`;
             if (this.#since(responseDueAt) >= api_outage/* DRAIN_OUTAGE_SECONDS */.zc)
                 return (0,step_result/* failed */.g)(reason);
             this.#report(`${reason} Retrying.`);
@@ -45819,28 +45920,58 @@ class NodeDrain {
         const jobs = pods.filter((pod) => (0,pods_fate/* isAwaited */.AJ)(pod, this.#mode, view) && !charts.includes(pod));
         if (jobs.length > 0 && this.#eviction === null)
             return this.#awaitJobs(jobs);
-        if (this.#preparedAt === null) {
-            const recorded = await this.#recordBaseline(pods, state);
-            const hasDns = pods.some((pod) => (0,pods_dns/* isDnsPod */.Lu)(pod) && (0,pods_workloads/* isEvictable */.ex)(pod));
-            const prepared = recorded.ok && hasDns ? await this.#dns.beforeEviction() : recorded;
-            if (!prepared.ok)
-                return prepared;
-            this.#preparedAt = (0,running_time/* runningTime */.XX)(this.#options);
-            if (hasDns)
-                return { pauseSeconds: 0 };
-        }
+        if (this.#preparedAt === null)
+            return this.#prepare(pods, state, view);
         if (charts.length > 0)
             return this.#awaitHelm(charts, this.#preparedAt);
-        if (this.#mode.keepsPods)
+        if (this.#mode.onlyCordons)
             return step_result.OK;
-        const leaving = pods.filter((pod) => !jobs.includes(pod) && !(this.#dns.keepsPods && (0,pods_dns/* isDnsPod */.Lu)(pod)));
+        const leaving = pods.filter((pod) => !jobs.includes(pod));
         const result = await this.#evict(leaving, state, view);
-        if (!isFinal(result) || !result.ok)
+        if (isUnread(result) || !isFinal(result) || !result.ok)
             return result;
         if (jobs.length > 0)
             return this.#awaitJobs(jobs);
         await this.#dns.afterEviction();
         return result;
+    }
+    async #prepare(pods, state, view) {
+        const mode = this.#mode;
+        if (mode.pods !== 'keep-running' && !(0,pods_fate/* risksReplicas */.Kf)(mode) && pods.some(pods_workloads/* isInstanceManager */.Ng)) {
+            const longhorn = await observeLonghorn(this.#servers);
+            if (longhorn.kind === 'unknown')
+                return longhorn;
+            const rebuilds = listRebuilds(longhorn.value, this.#node);
+            if (rebuilds.length > 0)
+                return this.#awaitRebuilds(rebuilds);
+        }
+        const dnsPods = pods.filter((pod) => (0,pods_dns/* isDnsPod */.Lu)(pod) && (0,pods_workloads/* isEvictable */.ex)(pod));
+        let movesDns = false;
+        if (dnsPods.length > 0) {
+            const otherNodes = await observeOtherNodes(this.#servers, this.#node);
+            if (otherNodes.kind === 'unknown')
+                return otherNodes;
+            const around = { ...view, budgets: [], otherNodes: otherNodes.value };
+            movesDns = dnsPods.some((pod) => (0,pods_fate/* decideFate */.fG)(pod, mode, around).kind === 'evicted');
+        }
+        const recorded = await this.#recordBaseline(pods, state);
+        const prepared = recorded.ok && movesDns ? await this.#dns.beforeEviction() : recorded;
+        if (!prepared.ok)
+            return prepared;
+        this.#preparedAt = (0,running_time/* runningTime */.XX)(this.#options);
+        return movesDns ? { pauseSeconds: 0 } : this.#empty(pods, state);
+    }
+    #awaitRebuilds(volumes) {
+        const names = (0,pods_workloads/* listObjects */.L)(volumes);
+        const limit = this.#workSeconds;
+        if (this.#since(this.#startedAt) >= limit) {
+            return (0,step_result/* failed */.g)(`Longhorn was still rebuilding volumes that have a replica on ${this.#node} after ${(0,poll/* formatMinutes */.dp)(limit)}: ${names}. ${(0,advice/* adviseToWait */.HZ)()} ${(0,quoting/* quoteWords */.AD)('kubectl', 'get', 'volumes.longhorn.io', '-A')} shows when they are healthy.`);
+        }
+        this.#report(`Waiting for Longhorn to rebuild volumes that have a replica on ${this.#node}: ${names}.`, limit);
+        return { pauseSeconds: RUNNER_POLL_SECONDS };
+    }
+    get #workSeconds() {
+        return Math.max(this.#options.drainTimeoutSeconds, this.#options.stepTimeoutSeconds);
     }
     async #recordBaseline(pods, { isServer }) {
         const { becomesServer } = this.#mode;
@@ -45873,7 +46004,7 @@ class NodeDrain {
                 return step_result.OK;
             const otherNodes = await observeOtherNodes(this.#servers, this.#node);
             if (otherNodes.kind === 'unknown')
-                return this.#retryListing(otherNodes.why);
+                return otherNodes;
             this.#eviction = new Eviction(this.#servers, pods, this.#mode, otherNodes.value, this.#options);
         }
         const eviction = this.#eviction;
@@ -45883,23 +46014,22 @@ class NodeDrain {
             return keptPods.length === 0 ? step_result.OK : { ok: true, keptPods };
         const delays = () => eviction.explainDelays(remaining, ready, clock());
         const causes = () => (0,pods_workloads/* listObjects */.L)(delays().map(({ pod, cause }) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${cause})`));
-        if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
-            const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (${(0,option_names/* bareOption */.kx)('step-timeout')})`;
+        const isAnnounced = delays().some((delay) => delay.isAnnounced);
+        if (isAnnounced)
+            this.#announcedAt = (0,running_time/* runningTime */.XX)(this.#options);
+        const [option, limit, since] = isAnnounced
+            ? ['drain-timeout', this.#workSeconds, eviction.startedAt]
+            : ['step-timeout', stepTimeoutSeconds, Math.max(eviction.startedAt, this.#announcedAt)];
+        if (this.#since(since) >= limit) {
+            const summary = `Could not evict all pods from ${this.#node} within ${limit} seconds (${(0,option_names/* bareOption */.kx)(option)})`;
             return (0,step_result/* failed */.g)([`${summary}: ${causes()}.`, ...eviction.adviseOn(delays())].join(' '));
         }
-        const report = () => this.#report(`Waiting for pods to leave ${this.#node}: ${causes()}.`);
+        const report = () => this.#report(`Waiting for pods to leave ${this.#node}: ${causes()}.`, limit);
         const onDeleted = (text) => void this.deletedPods.push(text);
         if (await eviction.evict(remaining, view, { signal, onError: report, onDeleted }))
             return { pauseSeconds: 0 };
         report();
         return { pauseSeconds: EVICTION_POLL_SECONDS };
-    }
-    #retryListing(why) {
-        const reason = `Could not list the nodes and volumes that the pods of ${this.#node} need: ${why}.`;
-        if (this.#since(this.#preparedAt ?? this.#startedAt) >= this.#options.stepTimeoutSeconds)
-            return (0,step_result/* failed */.g)(reason);
-        this.#report(`${reason} Retrying.`);
-        return { pauseSeconds: api_outage/* API_RETRY_SECONDS */.u };
     }
     #since(time) {
         return ((0,running_time/* runningTime */.XX)(this.#options) - time) / 1000;
@@ -48709,12 +48839,12 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 123 modules
-var clients = __webpack_require__(32388);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 125 modules
+var clients = __webpack_require__(46711);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
-// EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
-var plan_plan = __webpack_require__(47863);
+// EXTERNAL MODULE: ./lib/core/plan/plan.js
+var plan_plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
 var maintenance_progress = __webpack_require__(22872);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/assess.js + 4 modules
@@ -48873,11 +49003,15 @@ class GivenUpHosts {
     }
 }
 
+// EXTERNAL MODULE: ./lib/core/plan/rules/preflight.js
+var preflight = __webpack_require__(97424);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
 var check = __webpack_require__(7063);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/dead-voters.js
 var dead_voters = __webpack_require__(37444);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/preflight/gate.js
+
+
 
 
 
@@ -48917,15 +49051,30 @@ class PreflightGate {
         this.#checked = { preflight, changingHosts, followsServerRestart, drainedReplacements };
     }
     async admit(scope, next) {
+        const earlier = this.#checked;
         await this.check(scope);
         if ((0,check/* isBlocked */.lT)(this.latest))
             return this.#admitWhileBlocked(scope, next);
         if (this.#repairableHosts === null)
-            return next;
+            return this.#checked === earlier ? this.#admitTurn(scope, next) : next;
         const repairs = selectRepairSteps(next.steps, this.#repairableHosts);
         if (repairs.length > 0)
             return { ...next, steps: repairs };
         return { steps: [], refused: [...next.refused, refuseRemainingSteps(next.steps)] };
+    }
+    async #admitTurn({ facts, steps, refusals }, next) {
+        const isDue = (step) => (0,step_properties/* displacesPods */.n4)(step) && ((0,step_properties/* restartsService */.qM)(step) || !facts.host(step.host)?.did('drain'));
+        const due = next.steps.filter(isDue).map(({ host }) => host);
+        if (due.length === 0)
+            return next;
+        const scope = new preflight_scope/* Scope */.HG(facts.state, { steps: steps.filter(({ host }) => due.includes(host)), refusals });
+        const refused = (0,preflight/* preflightRefusals */.P)(await this.#checks.losses(scope));
+        if (refused.length === 0)
+            return next;
+        return {
+            steps: next.steps.filter(({ host }) => !due.includes(host)),
+            refused: [...next.refused, ...refused.map((refusal) => ({ ...refusal, retryable: true }))],
+        };
     }
     #admitWhileBlocked(scope, next) {
         const brokenHosts = scope.hostsAllowedToRepair;
@@ -48964,8 +49113,8 @@ function refuseRemainingSteps(steps) {
     return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }
 
-// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 16 modules
-var run_checks = __webpack_require__(83761);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 17 modules
+var run_checks = __webpack_require__(52805);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-lock.js
@@ -49824,6 +49973,7 @@ function createRun(first, options, onStep) {
     const preflight = new PreflightGate({
         all: options.preflight ?? ((scope) => (0,running_time/* readAwake */.Wo)(options, () => (0,run_checks/* runPreflight */.hg)(scope, options, { builds: true }))),
         tokens: (scope, earlier) => (0,run_checks/* recheckTokens */.a1)(scope, options, earlier),
+        losses: (scope) => (0,run_checks/* recheckLosses */.tF)(scope, options),
     });
     return {
         options,
@@ -50357,10 +50507,10 @@ function inContext(step, facts, host) {
     const turn = (0,progress/* describeTurn */.FX)(facts, host);
     return turn && marked.action === 'await-workloads' ? { ...marked, turn } : marked;
 }
-function describePods({ host, ifLeft }, result) {
+function describePods({ host, pods }, result) {
     const notes = [];
     if (result.ok && result.keptPods !== undefined) {
-        const effect = ifLeft === 'restarts' ? 'to restart with it' : 'and were not restarted';
+        const effect = pods === 'restart' ? 'to restart with it' : 'and were not restarted';
         const message = `These pods stayed on ${host}, ${effect}: ${(0,workloads/* listObjects */.L)(result.keptPods)}.`;
         notes.push({ code: 'pods-stayed', message, hosts: [host] });
     }
@@ -50938,10 +51088,10 @@ function staleWatchNotes(start, steps) {
     });
     if (!isCompleted)
         return [];
-    const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
-        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/reference/single-server.md#restart-the-pods')}.`
-        : '';
-    const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
+    const rest = start.hosts.some((host) => host.runsUnderSystemd)
+        ? `Under systemd, most pods outlive a restart of k3s, so replace them as ${(0,manual/* manualLink */.RV)('docs/reference/single-server.md#restart-the-pods')} says. First restart k3s:`
+        : 'To restart them, run:';
+    const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes. ${rest}`;
     const hasFewServers = start.state.desired.cluster.servers.length < 3;
     const options = hasFewServers ? { ignorePreflight: ['api-outage'] } : {};
     const advice = (0,operations_advice/* advise */.TH)(text, { kind: 'maintenance', mode: 'restart', ...options });
@@ -53641,7 +53791,7 @@ var sentences = __webpack_require__(84957);
 
 const PHASE_ENDS = {
     snapshot: ({ host }) => `Saved an etcd snapshot on ${host}`,
-    drain: ({ host, keepsPods }) => `${keepsPods ? 'Cordoned' : 'Drained'} ${host}`,
+    drain: ({ host, onlyCordons }) => `${onlyCordons ? 'Cordoned' : 'Drained'} ${host}`,
     'confirm-removed': (step) => `${step.host} left etcd${formatMemberCount(step)}`,
     'stop-service': ({ host, role, isIdle }) => (isIdle ? null : `Stopped the k3s ${role} on ${host}`),
     'start-service': ({ host, restoresApi }) => (restoresApi ? `Started the k3s server on ${host}` : null),
@@ -53822,7 +53972,7 @@ class Progress {
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32388);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46711);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96128);
 
 
@@ -55204,7 +55354,7 @@ function needsInspection({ isOnlyMember, joinUrl, services }) {
 
 /***/ }),
 
-/***/ 83761:
+/***/ 52805:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -55213,14 +55363,15 @@ __webpack_require__.d(__webpack_exports__, {
   P3: () => (/* binding */ isFullyBlocked),
   Dl: () => (/* binding */ planUpgradeWithPreflight),
   PT: () => (/* binding */ planWithPreflight),
+  tF: () => (/* binding */ recheckLosses),
   a1: () => (/* binding */ recheckTokens),
   hg: () => (/* binding */ runPreflight)
 });
 
 // EXTERNAL MODULE: ./lib/core/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(90727);
-// EXTERNAL MODULE: ./lib/core/plan/plan.js + 1 modules
-var plan_plan = __webpack_require__(47863);
+// EXTERNAL MODULE: ./lib/core/plan/plan.js
+var plan_plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(22672);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
@@ -55267,7 +55418,7 @@ var node_changes = __webpack_require__(39316);
 
 
 
-const ENDS_ALL_PODS = { waits: false, overrides: step/* DRAIN_CHECKS */.r };
+const ENDS_ALL_PODS = { waits: false, pods: 'must-leave', overrides: step/* DRAIN_CHECKS */.r };
 function buildDisruptions(workloads, targets, changes, waits, now) {
     const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(workloads.runners.kind === 'known' ? workloads.runners.value : []);
     const clusterPods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
@@ -55276,23 +55427,19 @@ function buildDisruptions(workloads, targets, changes, waits, now) {
     const replicasOf = (pod) => (pod.controller && byController.get(controllerOf(pod))) ?? [pod];
     const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
     const budgets = (0,known/* valueOr */.dd)(workloads.budgets, []);
-    const dnsPods = (0,dns/* readyDnsPods */.pt)(clusterPods, nodes);
     const removedNodes = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
     return targets.map((target) => {
         const nodesAtDrain = (0,node_changes/* applyChanges */.YF)(nodes, changes.slice(0, target.earlierChanges ?? 0));
         const remaining = nodesAtDrain.filter(({ name }) => name !== target.node && !removedNodes.includes(name));
         const otherNodes = new scheduling/* Placement */.W(remaining, clusterPods, (0,known/* valueOr */.dd)(workloads.volumes, []));
         const around = { budgets, otherNodes, isRunner, now };
-        const isDnsPodMoved = (pod) => isEmptied(target) && !target.keepsDns && otherNodes.admits(pod);
-        const keptDnsPods = dnsPods.every((pod) => pod.node === target.node && !isDnsPodMoved(pod)) ? dnsPods : [];
         const ownPods = clusterPods.filter((pod) => pod.node === target.node && (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isTerminating */.fy)(pod));
         const runnerPods = ownPods.filter((pod) => waits && isRunner(pod));
-        const others = ownPods.filter((pod) => !runnerPods.includes(pod) && !(0,dns/* isReleased */.OZ)(pod) && !keptDnsPods.includes(pod));
+        const others = ownPods.filter((pod) => !runnerPods.includes(pod) && !(0,dns/* isReleased */.OZ)(pod));
         const rules = target.isDrained ? { ...target, waits } : ENDS_ALL_PODS;
         const fates = new Map(others.map((pod) => [pod, (0,fate/* decideFate */.fG)(pod, rules, around)]));
         const evictedPods = others.filter((pod) => isExpectedToLeave(pod, fates.get(pod), budgets));
-        const pods = { clusterPods, runnerPods, fates, evictedPods, keptDnsPods };
-        return { ...target, ...pods, ...around, replicasOf, workloads, removedNodes };
+        return { ...target, ...around, clusterPods, runnerPods, fates, evictedPods, replicasOf, workloads, removedNodes };
     });
 }
 function isExpectedToLeave(pod, fate, budgets) {
@@ -55301,8 +55448,13 @@ function isExpectedToLeave(pod, fate, budgets) {
 function listPodsWith({ fates }, test) {
     return [...fates].flatMap(([pod, fate]) => (test(fate) ? pod : []));
 }
-function isEmptied({ isDrained, keepsPods }) {
-    return isDrained && !keepsPods;
+const staysBecause = (why) => (fate) => fate.kind === 'stays' && fate.why === why;
+const isLostBecause = (loss) => (fate) => fate.kind === 'evicted' && fate.loss === loss;
+function listRefused({ fates }, check) {
+    return [...fates].flatMap(([pod, fate]) => fate.kind === 'refused' && fate.check === check ? `${(0,pods_workloads/* keyOf */.TN)(pod)} (${fate.why})` : []);
+}
+function isEmptied({ isDrained, onlyCordons }) {
+    return isDrained && !onlyCordons;
 }
 
 ;// CONCATENATED MODULE: ./lib/core/preflight/pods/results.js
@@ -55319,8 +55471,8 @@ function refuseIfAny(summary, items, fix) {
 function passIfAny(summary, pods) {
     return warnIfAny(summary, pods.map(pods_workloads/* keyOf */.TN), '').map((result) => ({ ...result, status: 'pass', fix: null }));
 }
-function reportStaying({ node, ifLeft }, pods) {
-    const stay = ifLeft === 'restarts' ? 'restart in place' : 'keep running';
+function reportStaying({ node, pods: effect }, pods) {
+    const stay = effect === 'restart' ? 'restart in place' : 'keep running';
     return passIfAny(`Unless they have left by then, these pods ${stay} on ${node}`, pods);
 }
 function reportUnread(what, { why }, { isRequired = true } = {}) {
@@ -55344,21 +55496,16 @@ function checkBudgets(disruption) {
         return reportUnread('pods', workloads.pods, { isRequired: false });
     if (workloads.budgets.kind === 'unknown')
         return reportUnread('PodDisruptionBudgets', workloads.budgets, { isRequired: false });
-    const mayStay = listPodsWith(disruption, (fate) => fate.kind === 'evicted' && fate.ifBlocked === 'stays');
-    const staying = reportStaying(disruption, mayStay.filter((pod) => !evictedPods.includes(pod)));
-    const blocked = findBlockedPods(disruption, evictedPods.filter((pod) => !mayStay.includes(pod)));
-    if (disruption.overrides?.includes('disruption-budgets')) {
-        const pods = [...blocked.permanently.map(({ pod }) => pod), ...blocked.byDeadReplicas.keys(), ...blocked.forNow];
-        const summary = `These pods on ${node} are deleted if their budgets refuse for two minutes`;
-        return [...staying, ...warnIfAny(summary, pods.map(pods_workloads/* keyOf */.TN), 'They get their grace period.')];
-    }
-    const needsEdit = (pod) => !(0,pods_workloads/* isInstanceManager */.Ng)(pod) && (0,scheduling/* findBudgets */.o$)(pod, disruption.budgets).every(({ owner }) => owner === null);
-    const outlook = `Unless a controller relaxes the budget when the node is cordoned, the drain fails after ${(0,option_names/* bareOption */.kx)('step-timeout')}.`;
+    const withFate = (ifBlocked) => listPodsWith(disruption, (fate) => fate.kind === 'evicted' && fate.ifBlocked === ifBlocked);
+    const overridden = findBlockedPods(disruption, withFate('deleted'));
+    const blocked = findBlockedPods(disruption, withFate('fails'));
+    const edits = (0,advice/* adviseOnBudgets */.y9)(blocked.forNow.filter((pod) => !(0,fate/* awaitsOperator */.Wn)(pod, disruption.budgets)), disruption);
     return [
-        ...staying,
+        ...reportStaying(disruption, withFate('stays').filter((pod) => !evictedPods.includes(pod))),
+        ...warnIfAny(`These pods on ${node} are deleted if their budgets refuse for two minutes`, [...overridden.permanently.map(({ pod }) => pod), ...overridden.byDeadReplicas.keys(), ...overridden.forNow].map(pods_workloads/* keyOf */.TN), 'They get their grace period.'),
         ...reportPermanentBlocks(disruption, blocked),
         ...reportDeadReplicas(disruption, blocked),
-        ...warnIfAny(`PodDisruptionBudgets block the eviction of these pods from ${node}`, blocked.forNow.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)} allows no disruption)`), [outlook, ...(0,advice/* adviseOnBudgets */.y9)(blocked.forNow.filter(needsEdit), disruption)].join(' ')),
+        ...warnIfAny(`PodDisruptionBudgets block the eviction of these pods from ${node}`, blocked.forNow.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)} allows no disruption)`), ['The drain waits for the budgets, and fails unless they allow it in time.', ...edits].join(' ')),
     ];
 }
 function findBlockedPods(disruption, pods) {
@@ -55395,6 +55542,8 @@ function reportDeadReplicas(disruption, { byDeadReplicas }) {
 }
 function explainPermanentBlock(pod, budget, disruption) {
     const { workloads, replicasOf, otherNodes } = disruption;
+    if (budget.isPause || (0,pods_workloads/* isLonghornPod */.P9)(pod))
+        return null;
     if (!pod.ready || workloads.nodes.kind === 'unknown')
         return null;
     const leaving = listReadyLeavingPods(budget, disruption);
@@ -55453,14 +55602,16 @@ var remedy = __webpack_require__(63412);
 
 
 
+
 const ADD_REPLICA = `Run a second DNS pod first: "kubectl ${(0,dns/* scaleDnsArguments */.E1)(2).join(' ')}".`;
 const EFFECT = 'jobs on other nodes cannot resolve names';
 function checkDns(disruption, isFirstUpgraded) {
-    const { node, clusterPods, otherNodes, keptDnsPods, podsSurvive } = disruption;
+    const { workloads, node, clusterPods, otherNodes, fates, pods } = disruption;
     if (otherNodes.nodes.length === 0)
         return [];
-    const [kept] = keptDnsPods;
-    if (kept !== undefined && !podsSurvive) {
+    const ready = (0,dns/* readyDnsPods */.pt)(clusterPods, (0,known/* valueOr */.dd)(workloads.nodes, []));
+    const [kept] = ready.every((pod) => fates.get(pod)?.kind === 'stays') ? ready : [];
+    if (kept !== undefined && pods !== 'keep-running') {
         const summary = `Cluster DNS stays on ${node}, so ${EFFECT} while that node is down`;
         if (otherNodes.admits(kept))
             return warnIfAny(summary, [(0,pods_workloads/* keyOf */.TN)(kept)], ADD_REPLICA);
@@ -55557,7 +55708,7 @@ class EndState {
     }
     #keepsRunning(pod, disruption) {
         const node = this.#finalNodes.find(({ name }) => name === pod.node);
-        const isEvicted = isEmptied(disruption) && !disruption.keptDnsPods.includes(pod);
+        const isEvicted = isEmptied(disruption) && disruption.fates.get(pod)?.kind !== 'stays';
         if (node === undefined || isEvicted)
             return false;
         return (0,scheduling/* asReadyAndUncordoned */.uF)(node).taints.every((taint) => taint.effect !== 'NoExecute' || (0,scheduling/* tolerates */.GD)(pod.tolerations, taint));
@@ -55569,6 +55720,52 @@ function guessJoiningNodes(nodes, disrupted, changes) {
         const labels = { ...model.labels, 'kubernetes.io/hostname': name };
         return { ...model, name, labels, taints: [], ready: false };
     }));
+}
+
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/longhorn.js
+
+
+
+
+
+const MOVES = 'block-for-eviction-if-contains-last-replica';
+const STOPS = 'allow-if-replica-is-stopped';
+function checkLonghorn(disruption) {
+    const { workloads, node, pods, isDrained, isRemoved, otherNodes, deadNodes = [] } = disruption;
+    if (workloads.longhorn === undefined || pods === 'keep-running')
+        return [];
+    if (workloads.longhorn.kind === 'unknown')
+        return reportUnread("Longhorn's volumes", workloads.longhorn, { isRequired: isRemoved });
+    const { volumes, policy } = workloads.longhorn.value;
+    const others = (0,lists/* namesOf */.eZ)(otherNodes.nodes).filter((name) => !deadNodes.includes(name));
+    const canMove = ({ isPinned }) => isDrained && !isPinned && others.length > 0;
+    const mayStop = ({ attachedTo }) => policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo));
+    const getsCopy = (volume) => !(0,fate/* risksReplicas */.Kf)(disruption) && canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
+    const last = volumes
+        .filter(({ healthyOn }) => healthyOn.includes(node) && !healthyOn.some((name) => others.includes(name)))
+        .filter((volume) => !getsCopy(volume) && (isRemoved || !mayStop(volume)));
+    if (last.length === 0)
+        return isRemoved ? reportRemoval(disruption) : [];
+    const isMandatory = isDrained && !last.every(mayStop) && !(0,fate/* risksReplicas */.Kf)(disruption);
+    const fixes = [chooseFix(disruption, last.every(canMove))];
+    if (isRemoved && !isMandatory)
+        fixes.push(`To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`);
+    const summary = `${node} has the only healthy replica of these Longhorn volumes`;
+    return refuseIfAny(summary, (0,lists/* namesOf */.eZ)(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
+}
+function chooseFix({ node, isRemoved }, canMove) {
+    if (canMove)
+        return `Set Longhorn's node-drain-policy to ${MOVES}, so that a drain moves the replica, or give each volume a replica on another node.`;
+    if (isRemoved)
+        return `Move their data off ${node}, or delete them.`;
+    return `Longhorn cannot move it. Set its node-drain-policy to ${STOPS}, so that the volumes stop with the node.`;
+}
+function reportRemoval({ node, clusterPods }) {
+    if (!clusterPods.some((pod) => pod.node === node && (0,pods_workloads/* isInstanceManager */.Ng)(pod)))
+        return [];
+    const evidence = `The Longhorn replicas on ${node} leave the cluster with it. Longhorn rebuilds each from another replica, if a node has room.`;
+    const fix = 'Keep the disk until Longhorn shows every volume as healthy, and then delete the node in Longhorn.';
+    return [{ status: 'warning', evidence, fix }];
 }
 
 // EXTERNAL MODULE: ./lib/core/state/role-change/taints.js
@@ -55655,6 +55852,9 @@ var host_paths = __webpack_require__(65139);
 
 
 
+
+
+
 function checkVolumes(disruption, displaced) {
     const { workloads, node, isRemoved } = disruption;
     const { volumes, nodes, pods } = workloads;
@@ -55669,39 +55869,38 @@ function checkVolumes(disruption, displaced) {
         return checkRemoval(disruption, localVolumes);
     const rejectsPodsAfterwards = displaced.some((each) => each.node === node && each.placeable.claims.length > 0);
     const until = rejectsPodsAfterwards ? 'admits them again' : 'is uncordoned';
-    return warnIfAny(`These volumes exist only on ${node}, so their pods cannot use them until it ${until}`, localVolumes, 'Plan for the downtime, or move the data to replicated storage.');
+    return [
+        ...refuseIfAny(`These pods would start on another node, without their files on ${node}`, listRefused(disruption, 'local-volumes'), (0,advice/* adviseOnFiles */.ri)(node)),
+        ...warnIfAny(`These pods on ${node} may start on another node, without their files`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.files)).map(pods_workloads/* keyOf */.TN), `The files stay on ${node}.`),
+        ...warnIfAny(`These volumes exist only on ${node}, so their pods cannot use them until it ${until}`, localVolumes, 'Plan for the downtime, or move the data to replicated storage.'),
+        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.files))),
+    ];
 }
 function checkRemoval(disruption, claimed) {
     const { workloads, node } = disruption;
     const retained = (0,known/* valueOr */.dd)(workloads.volumes, []).filter((volume) => volume.isReleased && volume.isRetained && existsOnlyHere(volume, disruption));
-    const paths = (0,host_paths/* listHostPaths */.D)(workloads, node).filter(({ isData }) => isData);
+    const paths = (0,host_paths/* listHostPaths */.D$)(workloads, node).filter(({ isData }) => isData);
     const unclaimed = [
         ...retained.map(({ name }) => `${name} (retained)`),
         ...paths.map(({ path, name }) => `${path} (${name})`),
     ];
     const isDead = (0,known/* valueOr */.dd)(workloads.nodes, []).some(({ name, ready }) => name === node && !ready);
+    const mayBeShared = paths.length + listRefused(disruption, 'local-volumes').length > 0 && !isDead;
+    const consent = mayBeShared ? ` ${(0,advice/* offerConsentForFiles */.rI)()}` : '';
     const summary = `${node} is being removed, but these volumes exist only there`;
     return [
-        ...refuseIfAny(summary, isDead ? claimed : [...claimed, ...unclaimed], `Move the data, and delete the pods, claims and PersistentVolumes that still use it there. To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`),
+        ...refuseIfAny(summary, isDead ? claimed : [...claimed, ...unclaimed], `Move the data, and delete the pods, claims and PersistentVolumes that still use it there.${consent} To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`),
         ...warnIfAny(summary, isDead ? unclaimed : [], 'If the disk can still be read, copy them before you wipe it.'),
-        ...reportLonghornReplicas(disruption),
     ];
-}
-function reportLonghornReplicas({ node, clusterPods }) {
-    if (!clusterPods.some((pod) => pod.node === node && (0,pods_workloads/* isInstanceManager */.Ng)(pod)))
-        return [];
-    const evidence = `The Longhorn replicas on ${node} leave the cluster with it. Longhorn rebuilds each from another replica, if a node has room. By default, it blocks a drain while ${node} has a volume's last healthy replica.`;
-    const fix = 'Keep the disk until Longhorn shows every volume as healthy, and then delete the node in Longhorn.';
-    return [{ status: 'warning', evidence, fix }];
 }
 function existsOnlyHere({ nodeAffinity }, { workloads, node, removedNodes }) {
     const names = (0,lists/* namesOf */.eZ)((0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity ?? [], each)));
     return names.includes(node) && names.every((name) => name === node || removedNodes.includes(name));
 }
 function describeClaimedVolumes(disruption, volumes, allPods) {
-    const { isRemoved, evictedPods, fates } = disruption;
+    const { isRemoved, evictedPods, fates, otherNodes } = disruption;
     const ephemeralClaims = new Set(allPods.flatMap(({ namespace, ephemeralClaims }) => ephemeralClaims.map((name) => (0,pods_workloads/* keyOf */.TN)({ namespace, name }))));
-    const pods = isRemoved ? [...fates.keys()] : evictedPods;
+    const pods = isRemoved ? [...fates.keys()] : evictedPods.filter((pod) => !otherNodes.mayAdmitLater(pod));
     return volumes.flatMap((volume) => {
         const { claim } = volume;
         if (claim === null || ephemeralClaims.has((0,pods_workloads/* keyOf */.TN)(claim)))
@@ -55709,7 +55908,7 @@ function describeClaimedVolumes(disruption, volumes, allPods) {
         const users = pods.filter((pod) => pod.namespace === claim.namespace && pod.claims.includes(claim.name));
         if (!isRemoved && users.length === 0)
             return [];
-        const isUsedHere = volume.nodeAffinity === null && volume.isHostPath && users.length > 0;
+        const isUsedHere = (0,host_paths/* mayHoldData */.VL)(volume.path) && users.some((pod) => !pod.isSafeToEvict);
         if (!isUsedHere && !existsOnlyHere(volume, disruption))
             return [];
         const details = [`claim ${(0,pods_workloads/* keyOf */.TN)(claim)}`, ...users.map((pod) => `pod ${(0,pods_workloads/* keyOf */.TN)(pod)}`)];
@@ -55777,6 +55976,7 @@ function checkVoteOnly(workloads, disruptions, changes, displaced, now) {
 
 
 
+
 function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, changes = [], storageResults = []) {
     const all = buildDisruptions(workloads, nodes, changes, drain === 'wait', now);
     const losingPods = all.filter((each) => isEmptied(each) || each.isRemoved);
@@ -55822,7 +56022,7 @@ function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, c
         {
             code: 'local-volumes',
             targets: losingPods,
-            check: (each) => checkVolumes(each, displaced),
+            check: (each) => [...checkVolumes(each, displaced), ...checkLonghorn(each)],
             passed: 'No local volume is affected.',
         },
     ];
@@ -55848,16 +56048,13 @@ function checkRunners({ workloads, node, isDrained, runnerPods, evictedPods }) {
         return reportUnread('pods', workloads.pods, { isRequired: false });
     return warnIfAny(`${node} is not drained, so jobs in these runner pods may be interrupted`, isDrained ? [] : [...runnerPods, ...evictedPods.filter(pods_workloads/* hasRunnerOwner */.QP)].map(pods_workloads/* keyOf */.TN), 'Only a Ready node that runs k3s is drained. Restore the node first, or wait until the jobs have ended.');
 }
-const mayEndPods = ({ isDrained, keepsBlocked }) => isDrained && !keepsBlocked;
-const staysBecause = (why) => (fate) => fate.kind === 'stays' && fate.why === why;
-const isLostBecause = (loss) => (fate) => fate.kind === 'evicted' && fate.loss === loss;
+const mayEndPods = ({ isDrained, pods }) => isDrained && pods !== 'keep-running';
 function checkBarePods(disruption) {
-    const { workloads, node, fates } = disruption;
+    const { workloads, node } = disruption;
     if (workloads.pods.kind === 'unknown')
         return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
-    const refused = [...fates].flatMap(([pod, fate]) => (fate.kind === 'refused' ? `${(0,pods_workloads/* keyOf */.TN)(pod)} (${fate.why})` : []));
     return [
-        ...refuseIfAny(`These pods on ${node} would be lost`, refused, (0,advice/* adviseOnBarePods */.A$)()),
+        ...refuseIfAny(`These pods on ${node} would be lost`, listRefused(disruption, 'bare-pods'), (0,advice/* adviseOnBarePods */.A$)()),
         ...warnIfAny(`These pods on ${node} have no controller, so they are deleted and not recreated`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.bare)).map(pods_workloads/* keyOf */.TN), 'Recreate them afterwards.'),
         ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.bare))),
     ];
@@ -56293,7 +56490,7 @@ function listContainerChanges(scope) {
 function listPathUses(workloads, { host }) {
     const node = host.nodeName ?? host.name;
     const pods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => pod.node === node);
-    const hostPaths = (0,host_paths/* listHostPaths */.D)(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
+    const hostPaths = (0,host_paths/* listHostPaths */.D$)(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
     return [...listVolumePaths(workloads, node, pods), ...hostPaths];
 }
 function listVolumePaths(workloads, node, pods) {
@@ -56563,15 +56760,26 @@ async function recheckTokens(scope, clients, earlier) {
     const kept = earlier.results.filter(({ code, hosts }) => code !== 'token' || !recheckedHosts.has(hosts[0]));
     return { ...earlier, results: [...kept, ...fresh] };
 }
+const LOSS_CHECKS = ['local-volumes', 'upgrade-path'];
+async function recheckLosses(scope, clients) {
+    const endsPods = scope.disruptedNodes.some((node) => node.isRemoved || (node.isDrained && node.pods !== 'keep-running'));
+    const mayLoseData = endsPods || listContainerChanges(scope).length > 0;
+    const all = [...(0,node_operations/* checkNodeOperation */.a)(scope), ...(mayLoseData ? await checkPods(scope, clients, null) : [])];
+    const losses = all.filter(({ code }) => LOSS_CHECKS.includes(code));
+    return { ran: true, results: (0,evaluate/* decideOutcomes */.M)(scope, losses), command: scope.command };
+}
 async function checkHostsAndPods(scope, clients, builds) {
+    const checkingHosts = checkHosts(scope, clients, builds);
+    return (await Promise.all([checkingHosts, checkPods(scope, clients, builds ? checkingHosts : null)])).flat();
+}
+async function checkPods(scope, clients, building) {
     const { disruptedNodes, facts } = scope;
     const affectsPods = disruptedNodes.length + listContainerChanges(scope).length > 0;
-    const checkingHosts = checkHosts(scope, clients, builds);
     const reading = affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : pods_workloads/* NO_WORKLOADS */.Lw;
-    const measuring = Promise.all([reading, builds && checkingHosts]).then(([all]) => checkStorage(scope, all, clients));
-    const [hostResults, workloads, storageResults] = await Promise.all([checkingHosts, reading, measuring]);
+    const [workloads] = await Promise.all([reading, building]);
+    const storageResults = await checkStorage(scope, workloads, clients);
     const settings = { ...facts.state.intent, now: clients.clock() };
-    return [...hostResults, ...checkWorkloads(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults)];
+    return checkWorkloads(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults);
 }
 async function checkHosts(scope, clients, builds) {
     const builtStarts = builds ? await inspectStarts(scope, clients, { builds: true }) : null;
@@ -56690,7 +56898,7 @@ async function mayBeRunning(facts, { nodeName, url }, { hosts }) {
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19209);
 /* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(83474);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
-/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(83761);
+/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52805);
 /* harmony import */ var _shared_queries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65578);
 
 

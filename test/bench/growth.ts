@@ -116,7 +116,7 @@ compare('A drain and the wait for its workloads, by pods', 1000, async (pods) =>
   };
   vi.useFakeTimers();
   const seconds = await ownSeconds(async () => {
-    expect(await execute({ action: 'drain', waits: false })).toMatchObject(OK);
+    expect(await execute({ action: 'drain', pods: 'must-leave', waits: false })).toMatchObject(OK);
     expect(await execute({ action: 'uncordon', precedesWait: true })).toEqual(OK);
     expect(await execute({ action: 'await-workloads', ifUnready: 'fails' }, replacePods)).toEqual(OK);
   });

@@ -146,7 +146,7 @@ it('a server leaves and comes back', async () => {
   await machine.run('systemctl daemon-reload');
 
   expect(await api.snapshot(MINI1, 'mini-1')).toMatchObject({ kind: 'saved' });
-  expect(await executeStep({ action: 'drain', waits: true })).toEqual({ ok: true });
+  expect(await executeStep({ action: 'drain', pods: 'must-leave', waits: true })).toEqual({ ok: true });
   expect(await executeStep({ action: 'remove-member', member })).toEqual({ ok: true });
   expect(await executeStep({ action: 'confirm-removed', member })).toEqual({ ok: true });
   expect(await fleet.voters()).toEqual(['mini-1', 'mini-2']);

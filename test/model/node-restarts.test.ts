@@ -189,22 +189,23 @@ test.each([
   [true, undefined, true],
   [true, playbook, undefined],
   [false, undefined, undefined],
-])('the only node keeps its pods only if they outlive the restart (%#)', async (systemd, command, keepsPods) => {
+])('the only node keeps its pods only if they outlive the restart (%#)', async (systemd, command, onlyCordons) => {
   const run = await new MaintainedFleet(['SS'], systemd).run('restart', { command, ...ignoring('api-outage') });
   expect(run).toMatchObject(APPLIED);
-  expect(run.steps.filter(({ action }) => action === 'drain').map((step) => step.keepsPods)).toEqual([keepsPods]);
+  expect(run.steps.filter(({ action }) => action === 'drain').map((step) => step.onlyCordons)).toEqual([onlyCordons]);
 });
 
 test.each([
-  ['the only server, under systemd', ['SS', 'AA'], true, {}, ['n1']],
-  ['no node, with a command', ['SS', 'AA'], true, { command: playbook }, []],
-  ['no node, under Compose', ['SS', 'AA'], false, {}, []],
-  ['none of three servers', ['SS', 'SS', 'SS'], true, {}, []],
-  ['any node, with the override', ['SS', 'AA'], false, ignoring('api-outage', 'cluster-dns'), ['n1', 'n2']],
-])('a restart leaves the DNS pod on %s', async (_, hosts, systemd, options, keepers) => {
-  const run = await new MaintainedFleet(hosts, systemd).run('restart', { ...ignoring('api-outage'), ...options });
+  ['under systemd', true, {}, 'keep-running'],
+  ['with a command', true, { command: playbook }, 'restart'],
+  ['under Compose', false, {}, 'restart'],
+])('a restart %s tells each drain what becomes of the pods that stay', async (_, systemd, options, effect) => {
+  const run = await new MaintainedFleet(['SS', 'AA'], systemd).run('restart', {
+    ...ignoring('api-outage'),
+    ...options,
+  });
   expect(run).toMatchObject(APPLIED);
-  expect(run.steps.filter((step) => step.keepsDns).map(({ host }) => host)).toEqual(keepers);
+  expect(run.steps.filter(({ action }) => action === 'drain').map(({ pods }) => pods)).toEqual([effect, effect]);
 });
 
 test('an upgrade that is cancelled in the wait for workloads reports no cordon, and warns about DNS only once', async () => {

@@ -11,7 +11,7 @@ type DescribeEnd<A extends Action> = (step: PlannedStep & { readonly action: A }
 /** The steps that can end a phase, with what has then been achieved. Null means that the phase goes on. */
 const PHASE_ENDS: { readonly [A in Action]?: DescribeEnd<A> } = {
   snapshot: ({ host }) => `Saved an etcd snapshot on ${host}`,
-  drain: ({ host, keepsPods }) => `${keepsPods ? 'Cordoned' : 'Drained'} ${host}`,
+  drain: ({ host, onlyCordons }) => `${onlyCordons ? 'Cordoned' : 'Drained'} ${host}`,
   'confirm-removed': (step) => `${step.host} left etcd${formatMemberCount(step)}`,
   'stop-service': ({ host, role, isIdle }) => (isIdle ? null : `Stopped the k3s ${role} on ${host}`),
   // The run may be refused once the API is back, so no later phase is certain to mention this start.

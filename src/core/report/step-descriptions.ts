@@ -85,8 +85,8 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   },
   'undo-reset': { describe: ({ host }) => `Put back the datastore that ${host} had before the reset`, seconds: 10 },
   drain: {
-    describe: ({ host, waits, keepsPods }) => {
-      if (keepsPods) return waits ? `Cordon ${host} and wait for its runner jobs` : `Cordon ${host}`;
+    describe: ({ host, waits, onlyCordons }) => {
+      if (onlyCordons) return waits ? `Cordon ${host} and wait for its runner jobs` : `Cordon ${host}`;
       return waits ? `Cordon ${host}, wait for its runner jobs and drain it` : `Cordon and drain ${host}`;
     },
     seconds: 5,

@@ -64,3 +64,50 @@ export function putDnsDeployment(cluster: MemoryCluster, sets: Record<string, nu
       spec: { replicas },
     });
 }
+
+const LONGHORN = 'longhorn-system';
+/** The spec of a replica in each state, as in longhorn-manager 1.13.1. A failed replica keeps its `healthyAt`. */
+const REPLICA_STATES = {
+  healthy: { healthyAt: '2026-01-01T00:00:00Z', failedAt: '', desireState: 'running' },
+  failed: { healthyAt: '2026-01-01T00:00:00Z', failedAt: '2026-01-02T00:00:00Z', desireState: 'stopped' },
+  building: { healthyAt: '', failedAt: '', desireState: 'running' },
+  unused: { healthyAt: '', failedAt: '', desireState: 'stopped' },
+};
+
+export interface LonghornVolumeOptions {
+  readonly attachedTo?: string;
+  readonly isDegraded?: boolean;
+  /** Longhorn has found no node for a replica that the volume lacks. */
+  readonly hasNoRoom?: boolean;
+  readonly dataLocality?: string;
+}
+
+/** The Longhorn volume of the claim `apps/CLAIM`, with the state of its replica on each node. */
+export function putLonghornVolume(
+  cluster: MemoryCluster,
+  claim: string,
+  replicas: Record<string, keyof typeof REPLICA_STATES | undefined>,
+  { attachedTo = '', isDegraded, hasNoRoom, dataLocality = 'disabled' }: LonghornVolumeOptions = {},
+): void {
+  const volumeName = `pvc-${claim}`;
+  for (const [nodeID, state] of Object.entries(replicas)) {
+    const metadata = { name: `${volumeName}-r-${nodeID}`, namespace: LONGHORN };
+    if (state === undefined) cluster.delete('replicas.longhorn.io', metadata.name, LONGHORN);
+    else cluster.put('replicas.longhorn.io', { metadata, spec: { volumeName, nodeID, ...REPLICA_STATES[state] } });
+  }
+  const robustness = isDegraded ? 'degraded' : 'healthy';
+  cluster.put('volumes.longhorn.io', {
+    metadata: { name: volumeName, namespace: LONGHORN },
+    spec: { dataLocality },
+    status: {
+      currentNodeID: attachedTo,
+      robustness: attachedTo === '' ? 'unknown' : robustness,
+      conditions: [{ type: 'Scheduled', status: hasNoRoom ? 'False' : 'True' }],
+      kubernetesStatus: { namespace: 'apps', pvcName: claim },
+    },
+  });
+}
+
+export function putDrainPolicy(cluster: MemoryCluster, value = 'block-if-contains-last-replica'): void {
+  cluster.put('settings.longhorn.io', { metadata: { name: 'node-drain-policy', namespace: LONGHORN }, value });
+}

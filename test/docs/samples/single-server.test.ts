@@ -18,7 +18,7 @@ function declareThreeServers(operator: Operator): void {
 testTask('one server on SQLite grows to three, and shrinks to another one', async (operator) => {
   await adoptOneServer(operator, 'sqlite');
   declareThreeServers(operator);
-  expect((await operator.run('plan')).replace(/\s+/g, ' ')).toContain('can miss changes until you run');
+  expect((await operator.run('plan')).replace(/\s+/g, ' ')).toContain('can miss changes until you restart them');
   const report = await operator.commitAndApply();
   expect(report).toMatch(operator.isOnGitHub ? /^Next: .*`mode: restart`/m : /\n {4}fleet-role restart$/);
   await operator.run('restart');

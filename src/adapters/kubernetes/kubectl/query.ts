@@ -1,5 +1,5 @@
 import { type Known, known, unknown } from '#core/state/observed/known.js';
-import type { Kubectl, KubectlCall, KubectlResult } from './kubectl.js';
+import { type Kubectl, type KubectlCall, type KubectlResult, UNKNOWN_TYPE } from './kubectl.js';
 import { rowsIn, table, tableByKind } from './table.js';
 
 /** A `kubectl get` call and the parser of its output. Several can share one remote command. */
@@ -41,6 +41,11 @@ export function query<Name extends string, T>(
 export async function runQuery<T>(kubectl: Kubectl, request: Query<T>, seconds?: number): Promise<Known<readonly T[]>> {
   const [result] = await kubectl.run([request], seconds);
   return request.parse(result);
+}
+
+/** Parses the list of a custom resource. A cluster that lacks its definition has no such objects. */
+export function parseIfInstalled<T>(request: Query<T>, result: KubectlResult | undefined): Known<readonly T[]> {
+  return result?.kind === 'refused' && result.why.includes(UNKNOWN_TYPE) ? known([]) : request.parse(result);
 }
 
 /** `Rows` has the type of each kind's rows. */

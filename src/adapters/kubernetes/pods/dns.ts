@@ -11,8 +11,7 @@ import { formatIgnoreOption } from '#core/messages/option-names.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import { type Known, known, valueOr } from '#core/state/observed/known.js';
 import { DNS_SELECTOR, isDnsPod, isReleased, RELEASED_LABEL, readyDnsPods } from '#core/state/pods/dns.js';
-import { Placement } from '#core/state/pods/scheduling.js';
-import { describeUnready, type Pod, type SchedulingNode } from '#core/state/pods/workloads.js';
+import { describeUnready, type Pod } from '#core/state/pods/workloads.js';
 import type { Servers } from '../kubectl/failover.js';
 import { mergePatch } from '../kubectl/kubectl.js';
 import { poll } from '../kubectl/poll.js';
@@ -24,33 +23,25 @@ export const DNS_PODS = podQuery(`--selector=${DNS_SELECTOR}`);
 
 interface Dns {
   readonly pods: readonly Pod[];
-  readonly otherNodes: readonly SchedulingNode[];
   readonly isReadyElsewhere: boolean;
 }
 
 /** Keeps cluster DNS available during the drain of one cordoned node. */
 export class DnsHandover {
-  /**
-   * The drain must not evict the node's DNS pods, because the step says so or because nothing would replace them on
-   * another node. Left in place, they outlive k3s or start again with it.
-   */
-  keepsPods: boolean;
   readonly #servers: Servers;
   readonly #node: string;
   readonly #options: ClusterOptions;
   /** The DNS pod could not be released, so its replacement starts only after the eviction. */
   #awaitsReplacement = false;
 
-  constructor(servers: Servers, node: string, keepsPods: boolean, options: ClusterOptions) {
-    this.keepsPods = keepsPods;
+  constructor(servers: Servers, node: string, options: ClusterOptions) {
     this.#servers = servers;
     this.#node = node;
     this.#options = options;
   }
 
-  /** Returns once the DNS pods may be evicted, or are known to stay. */
+  /** Returns once the DNS pods may be evicted. */
   async beforeEviction(): Promise<StepResult> {
-    if (this.keepsPods) return OK;
     const result = await this.#untilReadyElsewhere((dns) => this.#startReplacement(dns));
     if (result.ok || !result.hasTimedOut) return result;
     return failed(
@@ -70,12 +61,6 @@ export class DnsHandover {
     const local = dns.pods.filter(({ node, ready }) => node === this.#node && ready);
     const pod = local.find(isReleased) ?? local[0];
     if (pod === undefined) return OK;
-    // Nothing would replace a pod without a controller.
-    const isBare = pod.controller === null && !isReleased(pod);
-    if (isBare || !new Placement(dns.otherNodes, [], []).admits(pod)) {
-      this.keepsPods = true;
-      return OK;
-    }
     if (isReleased(pod) || this.#options.signal.aborted) return this.#wait(dns);
     const hash = pod.labels[HASH_LABEL];
     // Only a Deployment's pod can be released. Any other is replaced once it has gone.
@@ -108,7 +93,7 @@ export class DnsHandover {
     if (nodes.kind === 'unknown') return nodes;
     const otherNodes = nodes.value.filter(({ name }) => name !== this.#node);
     const isReadyElsewhere = readyDnsPods(pods.value, otherNodes).length > 0;
-    return known({ pods: pods.value.filter(isDnsPod), otherNodes, isReadyElsewhere });
+    return known({ pods: pods.value.filter(isDnsPod), isReadyElsewhere });
   }
 }
 

@@ -18,10 +18,10 @@ export function staleWatchNotes(start: Facts, steps: readonly PlannedStep[]): re
     return host?.isOnSqlite || host?.current?.wasOnSqlite;
   });
   if (!isCompleted) return [];
-  const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
-    ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${manualLink('docs/reference/single-server.md#restart-the-pods')}.`
-    : '';
-  const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
+  const rest = start.hosts.some((host) => host.runsUnderSystemd)
+    ? `Under systemd, most pods outlive a restart of k3s, so replace them as ${manualLink('docs/reference/single-server.md#restart-the-pods')} says. First restart k3s:`
+    : 'To restart them, run:';
+  const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes. ${rest}`;
   // The promotions may have been reverted after the migration.
   const hasFewServers = start.state.desired.cluster.servers.length < 3;
   const options = hasFewServers ? { ignorePreflight: ['api-outage'] } : {};

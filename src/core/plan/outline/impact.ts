@@ -134,7 +134,7 @@ function computeDisruption(host: HostFacts, steps: readonly PlannedStep[]): Disr
   // A cordon alone may be from a drain that was killed while jobs still ran. The fence is written only after the drain.
   const wasDrainedEarlier = host.isCordonedByUs && host.hasFenceFile;
   const drain = steps.find((step) => step.action === 'drain');
-  const drains = drain === undefined ? wasDrainedEarlier && stops : drain.keepsPods !== true;
+  const drains = drain === undefined ? wasDrainedEarlier && stops : drain.onlyCordons !== true;
   const endsRunningJobs = drain === undefined ? stops : !drain.waits;
   return { host: host.name, drains, stops, starts, interrupts: endsRunningJobs && !wasDrainedEarlier };
 }

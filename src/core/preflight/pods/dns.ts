@@ -1,4 +1,5 @@
 import { quoteCommands, STATUS } from '#core/operations/remedy.js';
+import { valueOr } from '#core/state/observed/known.js';
 import { isDnsPod, readyDnsPods, scaleDnsArguments } from '#core/state/pods/dns.js';
 import { keyOf } from '#core/state/pods/workloads.js';
 import { capitalize } from '#core/text/sentences.js';
@@ -13,11 +14,12 @@ const EFFECT = 'jobs on other nodes cannot resolve names';
 
 /** `isFirstUpgraded` is true for the first server of an upgrade, which applies the new release's CoreDNS manifest. */
 export function checkDns(disruption: Disruption, isFirstUpgraded: boolean): readonly NodeResult[] {
-  const { node, clusterPods, otherNodes, keptDnsPods, podsSurvive } = disruption;
+  const { workloads, node, clusterPods, otherNodes, fates, pods } = disruption;
   if (otherNodes.nodes.length === 0) return [];
 
-  const [kept] = keptDnsPods;
-  if (kept !== undefined && !podsSurvive) {
+  const ready = readyDnsPods(clusterPods, valueOr(workloads.nodes, []));
+  const [kept] = ready.every((pod) => fates.get(pod)?.kind === 'stays') ? ready : [];
+  if (kept !== undefined && pods !== 'keep-running') {
     const summary = `Cluster DNS stays on ${node}, so ${EFFECT} while that node is down`;
     if (otherNodes.admits(kept)) return warnIfAny(summary, [keyOf(kept)], ADD_REPLICA);
     const pod = `${keyOf(kept)} (${otherNodes.explain(kept)})`;

@@ -119,7 +119,7 @@ class EndState {
   /** Of a node's taints and labels, only a NoExecute taint ends a pod that is already there. */
   #keepsRunning(pod: Pod, disruption: Disruption): boolean {
     const node = this.#finalNodes.find(({ name }) => name === pod.node);
-    const isEvicted = isEmptied(disruption) && !disruption.keptDnsPods.includes(pod);
+    const isEvicted = isEmptied(disruption) && disruption.fates.get(pod)?.kind !== 'stays';
     if (node === undefined || isEvicted) return false;
     return asReadyAndUncordoned(node).taints.every(
       (taint) => taint.effect !== 'NoExecute' || tolerates(pod.tolerations, taint),

@@ -25,8 +25,8 @@ export function passIfAny(summary: string, pods: readonly Pod[]): readonly NodeR
   return warnIfAny(summary, pods.map(keyOf), '').map((result) => ({ ...result, status: 'pass', fix: null }));
 }
 
-export function reportStaying({ node, ifLeft }: DisruptedNode, pods: readonly Pod[]): readonly NodeResult[] {
-  const stay = ifLeft === 'restarts' ? 'restart in place' : 'keep running';
+export function reportStaying({ node, pods: effect }: DisruptedNode, pods: readonly Pod[]): readonly NodeResult[] {
+  const stay = effect === 'restart' ? 'restart in place' : 'keep running';
   return passIfAny(`Unless they have left by then, these pods ${stay} on ${node}`, pods);
 }
 

@@ -4,10 +4,32 @@
 import { formatIgnoreOption, optionToChange } from '#core/messages/option-names.js';
 import type { Surroundings } from './fate.js';
 import { findBudgets } from './scheduling.js';
-import { type DisruptionBudget, isInstanceManager, isReplica, keyOf, listObjects, type Pod } from './workloads.js';
+import {
+  type DisruptionBudget,
+  isInstanceManager,
+  isReplica,
+  keyOf,
+  listObjects,
+  type Pod,
+  SAFE_TO_EVICT,
+} from './workloads.js';
+
+const CONSENT = `give it the annotation ${SAFE_TO_EVICT}: "true"`;
 
 export function adviseOnBarePods(): string {
-  return `Run such a pod from a Deployment or StatefulSet, or delete it. To let the drain delete it, set ${formatIgnoreOption('bare-pods')}.`;
+  return `Run such a pod from a Deployment or StatefulSet, or delete it. To let every drain delete it, ${CONSENT}. For one run, set ${formatIgnoreOption('bare-pods')}.`;
+}
+
+export function offerConsentForFiles(): string {
+  return `If all nodes share a pod's hostPath, or the pod can do without it, ${CONSENT}.`;
+}
+
+export function adviseOnFiles(node: string): string {
+  return `Tie such a pod to its node with the nodeSelector kubernetes.io/hostname: ${node}. ${offerConsentForFiles()} To leave the files behind in this run, set ${formatIgnoreOption('local-volumes')}.`;
+}
+
+export function adviseToWait(): string {
+  return `Wait, and run this again, or increase ${optionToChange('drain-timeout')}.`;
 }
 
 export function adviseOnJobs(): string {
@@ -38,11 +60,11 @@ function chooseEdit(pod: Pod, { budgets, otherNodes }: BudgetView): Edit {
   if (budget === undefined || others.length > 0) return ['Make only one budget select ', keyOf(pod), '.'];
   const name = keyOf(budget);
   if (isInstanceManager(pod)) {
-    const fix = 'Give each volume a replica on another node, or change the setting node-drain-policy.';
-    return ['Longhorn keeps the budget ', name, ` while a volume is attached there or has no other replica. ${fix}`];
+    return ['Longhorn keeps the budget ', name, ' while a volume is attached there or has no other healthy replica.'];
   }
   if (budget.owner !== null) {
     const owner = `${budget.owner.kind} ${keyOf({ ...budget, name: budget.owner.name })}`;
+    if (budget.isPause) return ['The status of ', owner, ' shows why its operator has paused evictions.'];
     if (budget.owner.apiVersion?.startsWith('postgresql.cnpg.io/'))
       return ['Set enablePDB: false in ', owner, ', or add a healthy instance on another node.'];
     return ['An operator would undo an edit of the budget, so turn the budget off in ', owner, '.'];

@@ -21,12 +21,18 @@ const SYSTEM_PATHS = [
   /^\/(?:etc|var\/lib)\/(?:kubelet|kubernetes|cni|calico|containerd|docker|systemd|iscsi|udev)(?:\/|$)/,
   /^\/(?:etc\/(?:rancher|ssl|pki)|(?:etc|usr\/local\/share)\/ca-certificates|var\/lib\/rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
   /^\/etc\/(?:localtime|timezone|machine-id|\w+-release|hosts|hostname|resolv\.conf|passwd|group)$/,
+  // A socket that its pod has not declared as one, and the sockets and logs of each Ceph daemon of Rook
+  /\.sock$|\/rook\/(?:exporter|[^/]+\/(?:log|crash))$/,
 ];
+
+export function mayHoldData(path: string): boolean {
+  return path !== '' && !SYSTEM_PATHS.some((each) => each.test(path));
+}
 
 /** The pod's directories in which it may keep files. Longhorn looks after its own, and a helper pod's are a volume's. */
 export function listOwnPaths(pod: Pod): readonly string[] {
   if (isLonghornPod(pod) || isVolumeHelper(pod)) return [];
-  return pod.hostPaths.filter((path) => !SYSTEM_PATHS.some((each) => each.test(path)));
+  return pod.hostPaths.filter(mayHoldData);
 }
 
 export interface HostPath {
@@ -39,13 +45,14 @@ export interface HostPath {
 
 /**
  * The directories in which the node's pods may keep files. A finished pod counts too, because between the runs of a
- * CronJob nothing else shows where it keeps its backups. The files of DaemonSets and runners are taken for caches.
+ * CronJob nothing else shows where it keeps its backups. The files of DaemonSets and runners are taken for caches, and
+ * so are those of a pod that is safe to evict.
  */
 export function listHostPaths({ pods, runners }: Workloads, node: string): readonly HostPath[] {
   const isRunner = createRunnerTest(runners.kind === 'known' ? runners.value : []);
   return valueOr(pods, []).flatMap((pod) => {
     if (pod.node !== node) return [];
-    const isData = pod.controller?.kind !== 'DaemonSet' && !isRunner(pod) && !hasRunnerOwner(pod);
+    const isData = pod.controller?.kind !== 'DaemonSet' && !pod.isSafeToEvict && !isRunner(pod) && !hasRunnerOwner(pod);
     return listOwnPaths(pod).map((path) => ({ path, name: `pod ${keyOf(pod)}`, isData }));
   });
 }

@@ -149,6 +149,17 @@ export class Placement {
     return this.nodeFor(pod) !== undefined;
   }
 
+  /** Whether a node could get the pod later on, once it has woken, been uncordoned or finished its jobs. */
+  mayAdmitLater(pod: Placeable): boolean {
+    const obstacleOn = this.#obstacleFinder({ ...pod, requests: { cpu: 0, memory: 0 } });
+    return this.nodes.some((node) => obstacleOn(asReadyAndUncordoned(node)) === null);
+  }
+
+  /** The pods of the Ready nodes. */
+  get reachablePods(): readonly Pod[] {
+    return this.nodes.flatMap(({ name, ready }) => (ready && this.#residents.get(name)) || []);
+  }
+
   /** Later pods must fit beside this one. */
   assign(pod: Pod, node: string): void {
     this.#residents.set(node, [...(this.#residents.get(node) ?? []), pod]);
@@ -163,8 +174,12 @@ export class Placement {
 
   /** Whether the pod may have a volume that a storage driver attaches, as opposed to a directory of its node. */
   mayAttachVolume(pod: Pod): boolean {
-    const directories = this.#volumesOf(pod).filter(({ path }) => path !== '');
-    return pod.claims.length + pod.ephemeralClaims.length > directories.length;
+    return pod.claims.length + pod.ephemeralClaims.length > this.claimedPaths(pod).length;
+  }
+
+  /** The paths of the pod's `local` and `hostPath` PersistentVolumes. */
+  claimedPaths(pod: Pod): readonly string[] {
+    return this.#volumesOf(pod).flatMap(({ path }) => path || []);
   }
 
   /** Why no node admits the pod, such as `n4 is tainted with role:NoSchedule; no other node has its volume`. */

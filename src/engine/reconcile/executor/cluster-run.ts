@@ -7,7 +7,7 @@ import type { HostObservation } from '#core/state/observed/host.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
 import { GivenUpHosts } from '../lost-hosts/given-up-hosts.js';
 import { PreflightGate } from '../preflight/gate.js';
-import { recheckTokens, runPreflight } from '../preflight/run-checks.js';
+import { recheckLosses, recheckTokens, runPreflight } from '../preflight/run-checks.js';
 import type { ApplyOptions } from './apply-options.js';
 import { RunLock } from './run-lock.js';
 import { RunObserver } from './run-observer.js';
@@ -51,6 +51,7 @@ export function createRun(first: Assessment, options: ApplyOptions, onStep: (cha
   const preflight = new PreflightGate({
     all: options.preflight ?? ((scope) => readAwake(options, () => runPreflight(scope, options, { builds: true }))),
     tokens: (scope, earlier) => recheckTokens(scope, options, earlier),
+    losses: (scope) => recheckLosses(scope, options),
   });
   return {
     options,

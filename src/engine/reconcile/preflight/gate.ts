@@ -9,13 +9,16 @@
 // There is one exception. A block sets no such limit while the plan has a retryable refusal, such as a server that is
 // still starting. The run waits for that to clear. It may then carry out its whole plan, provided that the checks pass
 // and that no other block has limited it to repairs.
+//
+// Hours can pass before a node's turn, so the checks that guard against a loss run again then, for that node alone.
 
 import type { Refusal } from '#core/operations/refusal.js';
 import type { Step } from '#core/operations/step.js';
-import { isPrerequisite } from '#core/operations/step-properties.js';
+import { displacesPods, isPrerequisite, restartsService } from '#core/operations/step-properties.js';
 import type { NextSteps } from '#core/plan/host-plan.js';
+import { preflightRefusals } from '#core/plan/rules/preflight.js';
 import { isBlocked, NOT_RUN, type Preflight } from '#core/preflight/check.js';
-import type { Scope } from '#core/preflight/scope.js';
+import { Scope } from '#core/preflight/scope.js';
 import { isPendingReplacement } from '#core/state/lost-hosts/dead-voters.js';
 import { namesOf } from '#core/text/lists.js';
 
@@ -23,6 +26,8 @@ interface Checks {
   readonly all: (scope: Scope) => Promise<Preflight>;
   /** Checks only the join tokens again, and keeps the other results of `earlier`. */
   readonly tokens: (scope: Scope, earlier: Preflight) => Promise<Preflight>;
+  /** Runs only the checks that guard against a loss. */
+  readonly losses: (scope: Scope) => Promise<Preflight>;
 }
 
 interface CheckedPlan {
@@ -84,14 +89,34 @@ export class PreflightGate {
 
   /** Returns those of the `next` steps that may run, and the refusals that keep back the others. */
   async admit(scope: Scope, next: NextSteps): Promise<NextSteps> {
+    const earlier = this.#checked;
     await this.check(scope);
     if (isBlocked(this.latest)) return this.#admitWhileBlocked(scope, next);
-    if (this.#repairableHosts === null) return next;
+    if (this.#repairableHosts === null) return this.#checked === earlier ? this.#admitTurn(scope, next) : next;
 
     // The checks pass now, but an earlier result has limited this run to repairs.
     const repairs = selectRepairSteps(next.steps, this.#repairableHosts);
     if (repairs.length > 0) return { ...next, steps: repairs };
     return { steps: [], refused: [...next.refused, refuseRemainingSteps(next.steps)] };
+  }
+
+  /**
+   * Checks a node before its drain, whose evictions would remove the evidence. A drain can take an hour, so a restart
+   * is checked once more. The run waits for a refusal to clear, because the API may be slow after a server's restart,
+   * and Longhorn may not have begun to rebuild the previous node's replicas.
+   */
+  async #admitTurn({ facts, steps, refusals }: Scope, next: NextSteps): Promise<NextSteps> {
+    const isDue = (step: Step): boolean =>
+      displacesPods(step) && (restartsService(step) || !facts.host(step.host)?.did('drain'));
+    const due = next.steps.filter(isDue).map(({ host }) => host);
+    if (due.length === 0) return next;
+    const scope = new Scope(facts.state, { steps: steps.filter(({ host }) => due.includes(host)), refusals });
+    const refused = preflightRefusals(await this.#checks.losses(scope));
+    if (refused.length === 0) return next;
+    return {
+      steps: next.steps.filter(({ host }) => !due.includes(host)),
+      refused: [...next.refused, ...refused.map((refusal): Refusal => ({ ...refusal, retryable: true }))],
+    };
   }
 
   #admitWhileBlocked(scope: Scope, next: NextSteps): NextSteps {

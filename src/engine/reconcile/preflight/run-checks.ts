@@ -4,7 +4,7 @@
 import { forecastUpgrade } from '#core/plan/apply-and-upgrade.js';
 import { type ClusterPlan, withPreflight } from '#core/plan/plan.js';
 import { asUpgradeAfterApply } from '#core/plan/restart/maintenance/after-apply.js';
-import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '#core/preflight/check.js';
+import { type CheckCode, type CheckResult, isBlocked, NOT_RUN, type Preflight } from '#core/preflight/check.js';
 import { checkClientEndpoints } from '#core/preflight/client-endpoints.js';
 import { checkEtcdAlarms, checkMembership, checkUpgradeController } from '#core/preflight/cluster.js';
 import { decideOutcomes } from '#core/preflight/evaluate.js';
@@ -95,16 +95,38 @@ export async function recheckTokens(scope: Scope, clients: Clients, earlier: Pre
   return { ...earlier, results: [...kept, ...fresh] };
 }
 
+/** The checks whose failure means a loss that cannot be undone, and that no step repeats by itself. */
+const LOSS_CHECKS: readonly CheckCode[] = ['local-volumes', 'upgrade-path'];
+
+export async function recheckLosses(scope: Scope, clients: Clients): Promise<Preflight> {
+  const endsPods = scope.disruptedNodes.some(
+    (node) => node.isRemoved || (node.isDrained && node.pods !== 'keep-running'),
+  );
+  const mayLoseData = endsPods || listContainerChanges(scope).length > 0;
+  const all = [...checkNodeOperation(scope), ...(mayLoseData ? await checkPods(scope, clients, null) : [])];
+  const losses = all.filter(({ code }) => LOSS_CHECKS.includes(code));
+  return { ran: true, results: decideOutcomes(scope, losses), command: scope.command };
+}
+
 async function checkHostsAndPods(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
+  const checkingHosts = checkHosts(scope, clients, builds);
+  // A build takes disk space, so only a run without builds measures the storage beside the other checks.
+  return (await Promise.all([checkingHosts, checkPods(scope, clients, builds ? checkingHosts : null)])).flat();
+}
+
+/** The hosts' storage is measured only once `building` has ended. */
+async function checkPods(
+  scope: Scope,
+  clients: Clients,
+  building: Promise<unknown> | null,
+): Promise<readonly CheckResult[]> {
   const { disruptedNodes, facts } = scope;
   const affectsPods = disruptedNodes.length + listContainerChanges(scope).length > 0;
-  const checkingHosts = checkHosts(scope, clients, builds);
   const reading = affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : NO_WORKLOADS;
-  // A build takes disk space, so only a run without builds measures the storage beside the other checks.
-  const measuring = Promise.all([reading, builds && checkingHosts]).then(([all]) => checkStorage(scope, all, clients));
-  const [hostResults, workloads, storageResults] = await Promise.all([checkingHosts, reading, measuring]);
+  const [workloads] = await Promise.all([reading, building]);
+  const storageResults = await checkStorage(scope, workloads, clients);
   const settings = { ...facts.state.intent, now: clients.clock() };
-  return [...hostResults, ...checkWorkloads(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults)];
+  return checkWorkloads(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults);
 }
 
 async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-const STEP = { host: 'mini', why: '', action: 'drain', waits: true, stopsApi: true } as const;
+const STEP = { host: 'mini', why: '', action: 'drain', pods: 'must-leave', waits: true, stopsApi: true } as const;
 const drain = () => cluster.api({ drainTimeoutSeconds: 120, runner: ['own'] }).executeStep([N1, N2], STEP, 'mini', []);
 function startJob(runner: string, nodeName = 'other', phase = 'Running'): void {
   putPod(cluster, runner, { spec: { nodeName } });

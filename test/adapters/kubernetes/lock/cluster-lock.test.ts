@@ -216,7 +216,7 @@ describe('the cluster lock', () => {
 });
 
 describe('a run whose laptop sleeps in a drain', () => {
-  const DRAIN = { action: 'drain', waits: true, host: 'mini', why: '' } as const;
+  const DRAIN = { action: 'drain', pods: 'must-leave', waits: true, host: 'mini', why: '' } as const;
   const labels = { 'actions-ephemeral-runner': 'True' };
   const isCordoned = () => cluster.get('nodes', 'mini').spec.unschedulable;
   const sleepFor = (minutes: number) => vi.setSystemTime(Date.now() + minutes * 60_000);
@@ -493,7 +493,12 @@ it('ends a drain once the lock is lost', async () => {
   const api = cluster.api();
   await until(api.acquire(() => [N1]));
   cluster.intercept = (command) => (command.includes('get pods') ? { kind: 'refused', why: 'busy' } : null);
-  const drained = api.executeStep([N1], { action: 'drain', waits: false, host: 'n2', why: '' }, 'n2', []);
+  const drained = api.executeStep(
+    [N1],
+    { action: 'drain', pods: 'must-leave', waits: false, host: 'n2', why: '' },
+    'n2',
+    [],
+  );
   const startedAt = Date.now();
   regrade('n1', 900);
   expect(await until(drained)).toEqual(failed(expect.stringContaining('was lost: n1 acquired it')));

@@ -17,7 +17,7 @@ afterEach(() => {
 const execute = (step: object, each?: (second: number) => unknown) =>
   until(cluster.api().executeStep([N1], { host: 'mini', why: '', ...step }, 'mini', []), each);
 const drain = (each?: (second: number) => unknown, more = {}) =>
-  execute({ action: 'drain', waits: false, ...more }, each);
+  execute({ action: 'drain', pods: 'must-leave', waits: false, ...more }, each);
 const exists = (name: string) => cluster.get('pods', name, 'apps') !== null;
 
 describe('the drain of the node with the only DNS pod', () => {
@@ -77,7 +77,8 @@ describe('the drain of the node with the only DNS pod', () => {
   });
 
   it.each([
-    ['the step says so', () => {}, { keepsDns: true }],
+    ['its check is overridden', () => {}, { overrides: ['cluster-dns'] }],
+    ['it keeps running', () => {}, { pods: 'keep-running' }],
     ['the other node is tainted', () => cluster.node('n1', {}, { taints: [{ key: 'a', effect: 'NoSchedule' }] }), {}],
     [
       'a second pod is on a node that is down',
@@ -114,15 +115,18 @@ describe('a helm-install Job', () => {
     expect([Date.now() - started >= 50_000, exists('web')]).toEqual([true, false]);
   });
 
-  it.each([{}, { keepsPods: true }])('that does not finish fails the drain %j, and keeps running', async (step) => {
-    helm(READY);
-    expect(await drain(undefined, step)).toEqual(
-      failed(
-        expect.stringMatching(/Helm was still running.*"kubectl logs -n apps helm-install-traefik-1".*uncordoned/),
-      ),
-    );
-    expect(exists('helm-install-traefik-1')).toBe(true);
-  });
+  it.each([{}, { pods: 'keep-running', onlyCordons: true }])(
+    'that does not finish fails the drain %j, and keeps running',
+    async (step) => {
+      helm(READY);
+      expect(await drain(undefined, step)).toEqual(
+        failed(
+          expect.stringMatching(/Helm was still running.*"kubectl logs -n apps helm-install-traefik-1".*uncordoned/),
+        ),
+      );
+      expect(exists('helm-install-traefik-1')).toBe(true);
+    },
+  );
 
   it('that keeps failing is evicted between two attempts', async () => {
     helm(waiting('CrashLoopBackOff'));

@@ -70,7 +70,7 @@ function move({ effect = 'NoSchedule', drain = 'wait' } = {}) {
   return findings(scope.disruptedNodes, scope.nodeChanges);
 }
 
-const N4 = { host: 'n4', node: 'n4', isDrained: true, isRemoved: false };
+const N4 = { host: 'n4', node: 'n4', pods: 'must-leave', isDrained: true, isRemoved: false };
 const REMOVED = [{ ...N4, isRemoved: true }];
 
 describe('a move', () => {
@@ -200,7 +200,7 @@ test.each([
   ['can move', {}, {}, /^$/],
   ['fits no other node', { unschedulable: true }, {}, /^cluster-dns warning: .*jobs on other nodes.*n5 is cordoned.*$/],
   ['is not drained', {}, { isDrained: false }, /^cluster-dns warning: Cluster DNS stays on n4/],
-  ['outlives the restart', {}, { keepsDns: true, podsSurvive: true }, /^$/],
+  ['outlives the restart', {}, { pods: 'keep-running' }, /^$/],
   ['may be replaced by an upgrade', {}, { upgradesServer: true }, /^cluster-dns warning: If the new release/],
 ])('the only DNS pod %s', async (_, other, turn, expected) => {
   node('n5', {}, other);

@@ -36,7 +36,7 @@ function publish(hoursSinceOutage: readonly (number | null)[], { voteOnly = 'tru
 const observe = () => cluster.api().observeWorkloads([{ ...N1, collectionController: true }]);
 
 async function failures(restartsServerContainer = true): Promise<readonly string[]> {
-  const restart = { isDrained: true, isRemoved: false, ifLeft: 'restarts', restartsServerContainer } as const;
+  const restart = { isDrained: true, isRemoved: false, pods: 'restart', restartsServerContainer } as const;
   const nodes = SERVERS.map((node) => ({ host: node, node, ...restart }));
   const results = checkWorkloads(await observe(), nodes, { ...drainSettings(), now: NOW });
   return results.flatMap(({ status, evidence, fix }) => (status === 'failure' ? `${evidence} ${fix}` : []));

@@ -1,0 +1,55 @@
+// The part of the check `local-volumes` that concerns Longhorn. A volume whose only healthy replica is on a node is as
+// local as a directory there. By default Longhorn then blocks the drain, which would fail halfway through the run. Its
+// setting `node-drain-policy` can have it move the replica instead, or let the replica stop.
+
+import { formatIgnoreOption } from '#core/messages/option-names.js';
+import { risksReplicas } from '#core/state/pods/fate.js';
+import type { LonghornVolume } from '#core/state/pods/longhorn.js';
+import { isInstanceManager } from '#core/state/pods/workloads.js';
+import { namesOf } from '#core/text/lists.js';
+import type { Disruption } from './disruption.js';
+import { type NodeResult, refuseIfAny, reportUnread } from './results.js';
+
+const MOVES = 'block-for-eviction-if-contains-last-replica';
+const STOPS = 'allow-if-replica-is-stopped';
+
+export function checkLonghorn(disruption: Disruption): readonly NodeResult[] {
+  const { workloads, node, pods, isDrained, isRemoved, otherNodes, deadNodes = [] } = disruption;
+  if (workloads.longhorn === undefined || pods === 'keep-running') return [];
+  if (workloads.longhorn.kind === 'unknown')
+    return reportUnread("Longhorn's volumes", workloads.longhorn, { isRequired: isRemoved });
+  const { volumes, policy } = workloads.longhorn.value;
+  const others = namesOf(otherNodes.nodes).filter((name) => !deadNodes.includes(name));
+
+  const canMove = ({ isPinned }: LonghornVolume): boolean => isDrained && !isPinned && others.length > 0;
+  // A replica stops once its volume is detached, which a drain brings about only on its own node.
+  const mayStop = ({ attachedTo }: LonghornVolume): boolean =>
+    policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo));
+  const getsCopy = (volume: LonghornVolume): boolean =>
+    !risksReplicas(disruption) && canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
+  const last = volumes
+    .filter(({ healthyOn }) => healthyOn.includes(node) && !healthyOn.some((name) => others.includes(name)))
+    .filter((volume) => !getsCopy(volume) && (isRemoved || !mayStop(volume)));
+  if (last.length === 0) return isRemoved ? reportRemoval(disruption) : [];
+
+  // The override alone would only lead to a drain that Longhorn blocks.
+  const isMandatory = isDrained && !last.every(mayStop) && !risksReplicas(disruption);
+  const fixes = [chooseFix(disruption, last.every(canMove))];
+  if (isRemoved && !isMandatory) fixes.push(`To abandon the data, set ${formatIgnoreOption('local-volumes')}.`);
+  const summary = `${node} has the only healthy replica of these Longhorn volumes`;
+  return refuseIfAny(summary, namesOf(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
+}
+
+function chooseFix({ node, isRemoved }: Disruption, canMove: boolean): string {
+  if (canMove)
+    return `Set Longhorn's node-drain-policy to ${MOVES}, so that a drain moves the replica, or give each volume a replica on another node.`;
+  if (isRemoved) return `Move their data off ${node}, or delete them.`;
+  return `Longhorn cannot move it. Set its node-drain-policy to ${STOPS}, so that the volumes stop with the node.`;
+}
+
+function reportRemoval({ node, clusterPods }: Disruption): readonly NodeResult[] {
+  if (!clusterPods.some((pod) => pod.node === node && isInstanceManager(pod))) return [];
+  const evidence = `The Longhorn replicas on ${node} leave the cluster with it. Longhorn rebuilds each from another replica, if a node has room.`;
+  const fix = 'Keep the disk until Longhorn shows every volume as healthy, and then delete the node in Longhorn.';
+  return [{ status: 'warning', evidence, fix }];
+}

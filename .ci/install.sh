@@ -12,6 +12,8 @@ CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-clien
   go-sops=3.13.1 gh=2.102.0)
 # test/test-fleet/programs.ts reads the Kubernetes binaries from here.
 TOOLS=/opt/fleet-role-tools
+# The kubelet of the previous minor release, from which test/e2e/drain.e2e.ts upgrades a node.
+OLD_KUBELET=/opt/fleet-role-old-kubelet
 # The sh of the macOS-like hosts. It has its own prefix so that it is never on the PATH.
 MAC_TOOLS=/opt/fleet-role-mac
 # The Node.js with which GitHub's runner starts the Action. .ci/run passes it to the tests.
@@ -62,6 +64,7 @@ install_conda_packages() {
   local name
   # The Go programs are self-contained. actionlint uses Debian's shellcheck, and bash its libraries.
   conda_prefix "$TOOLS" --no-deps "${CONDA_PACKAGES[@]}"
+  conda_prefix "$OLD_KUBELET" --no-deps kubernetes-node=1.33.4
   conda_prefix "$MAC_TOOLS" --no-deps bash=4.4.18
   conda_prefix "$RUNNER_TOOLS" nodejs=24.16.0
   conda_prefix "$ANSIBLE_TOOLS" ansible-core=2.20.3

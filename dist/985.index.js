@@ -36070,7 +36070,6 @@ function scaleDnsArguments(replicas) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   AJ: () => (/* binding */ isAwaited),
-/* harmony export */   Kf: () => (/* binding */ risksReplicas),
 /* harmony export */   WK: () => (/* binding */ isRunningHelm),
 /* harmony export */   Wn: () => (/* binding */ awaitsOperator),
 /* harmony export */   ZU: () => (/* binding */ selectDue),
@@ -36191,15 +36190,11 @@ function decideIfBlocked(pod, rules, { budgets }) {
     if (rules.pods === 'restart' && !pod.ready && (rules.isDowngrade || isBackingOff(pod)))
         return 'stays';
     const guardsData = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isInstanceManager */ .Ng)(pod) || (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).some(({ isPause }) => isPause);
-    const isAllowed = guardsData ? risksReplicas(rules) : rules.overrides?.includes('disruption-budgets');
-    return isAllowed ? 'deleted' : 'fails';
-}
-function risksReplicas({ overrides = [] }) {
-    return overrides.includes('disruption-budgets') && overrides.includes('local-volumes');
+    return rules.overrides?.includes('disruption-budgets') && !guardsData ? 'deleted' : 'fails';
 }
 function awaitsOperator(pod, budgets) {
     const [budget, ...others] = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets);
-    return budget !== undefined && others.length === 0 && (budget.owner !== null || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isLonghornPod */ .P9)(pod));
+    return budget !== undefined && others.length === 0 && (budget.owner !== null || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isInstanceManager */ .Ng)(pod));
 }
 const [FIRST, SECOND, LAST] = [0, 1, 2];
 function turnOf(pod, loss, { budgets, otherNodes }) {
@@ -45454,7 +45449,7 @@ class Eviction {
     }
     describeKept(pods) {
         return pods
-            .filter((pod) => this.#kept.has(pod.uid) && !(0,pods_dns/* isDnsPod */.Lu)(pod))
+            .filter((pod) => this.#kept.has(pod.uid) && !(0,pods_dns/* isDnsPod */.Lu)(pod) && !(0,pods_workloads/* isLonghornPod */.P9)(pod))
             .map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${this.#kept.get(pod.uid)})`);
     }
     async evict(pods, view, { signal, onError, onDeleted }) {
@@ -45545,9 +45540,10 @@ class Eviction {
         const error = this.#errors.get(pod.uid)?.why;
         if (error === undefined)
             return { pod, cause: 'not evicted yet', fix: '' };
-        if ((0,scheduling/* findBudgets */.o$)(pod, this.#budgets).length === 0 || !isBudgetError(error)) {
+        if (!isBudgetError(error))
             return { pod, cause: `eviction failed: ${error}`, fix: 'Resolve the eviction error, or delete the pod.' };
-        }
+        if ((0,scheduling/* findBudgets */.o$)(pod, this.#budgets).length === 0)
+            return { pod, cause: `last refusal: ${error}`, fix: '' };
         const cause = `blocked by PodDisruptionBudget ${(0,advice/* describeBudgets */.c0)(pod, this.#budgets)}`;
         return { pod, cause, fix: '', isBlocked: true, isAnnounced: (0,pods_fate/* awaitsOperator */.Wn)(pod, this.#budgets) };
     }
@@ -45937,7 +45933,7 @@ class NodeDrain {
     }
     async #prepare(pods, state, view) {
         const mode = this.#mode;
-        if (mode.pods !== 'keep-running' && !(0,pods_fate/* risksReplicas */.Kf)(mode) && pods.some(pods_workloads/* isInstanceManager */.Ng)) {
+        if (mode.pods !== 'keep-running' && pods.some(pods_workloads/* isInstanceManager */.Ng)) {
             const longhorn = await observeLonghorn(this.#servers);
             if (longhorn.kind === 'unknown')
                 return longhorn;
@@ -45965,7 +45961,7 @@ class NodeDrain {
         const names = (0,pods_workloads/* listObjects */.L)(volumes);
         const limit = this.#workSeconds;
         if (this.#since(this.#startedAt) >= limit) {
-            return (0,step_result/* failed */.g)(`Longhorn was still rebuilding volumes that have a replica on ${this.#node} after ${(0,poll/* formatMinutes */.dp)(limit)}: ${names}. ${(0,advice/* adviseToWait */.HZ)()} ${(0,quoting/* quoteWords */.AD)('kubectl', 'get', 'volumes.longhorn.io', '-A')} shows when they are healthy.`);
+            return (0,step_result/* failed */.g)(`After ${(0,poll/* formatMinutes */.dp)(limit)}, Longhorn had not rebuilt these volumes, which have a replica on ${this.#node}: ${names}. ${(0,advice/* adviseToWait */.HZ)()} ${(0,quoting/* quoteWords */.AD)('kubectl', 'get', 'volumes.longhorn.io', '-A')} shows when they are healthy.`);
         }
         this.#report(`Waiting for Longhorn to rebuild volumes that have a replica on ${this.#node}: ${names}.`, limit);
         return { pauseSeconds: RUNNER_POLL_SECONDS };
@@ -55498,7 +55494,7 @@ function checkBudgets(disruption) {
         return reportUnread('PodDisruptionBudgets', workloads.budgets, { isRequired: false });
     const withFate = (ifBlocked) => listPodsWith(disruption, (fate) => fate.kind === 'evicted' && fate.ifBlocked === ifBlocked);
     const overridden = findBlockedPods(disruption, withFate('deleted'));
-    const blocked = findBlockedPods(disruption, withFate('fails'));
+    const blocked = findBlockedPods(disruption, withFate('fails').filter((pod) => !(0,pods_workloads/* isInstanceManager */.Ng)(pod)));
     const edits = (0,advice/* adviseOnBudgets */.y9)(blocked.forNow.filter((pod) => !(0,fate/* awaitsOperator */.Wn)(pod, disruption.budgets)), disruption);
     return [
         ...reportStaying(disruption, withFate('stays').filter((pod) => !evictedPods.includes(pod))),
@@ -55542,7 +55538,7 @@ function reportDeadReplicas(disruption, { byDeadReplicas }) {
 }
 function explainPermanentBlock(pod, budget, disruption) {
     const { workloads, replicasOf, otherNodes } = disruption;
-    if (budget.isPause || (0,pods_workloads/* isLonghornPod */.P9)(pod))
+    if (budget.isPause || ((0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.nodes.length === 0))
         return null;
     if (!pod.ready || workloads.nodes.kind === 'unknown')
         return null;
@@ -55727,11 +55723,10 @@ function guessJoiningNodes(nodes, disrupted, changes) {
 
 
 
-
 const MOVES = 'block-for-eviction-if-contains-last-replica';
 const STOPS = 'allow-if-replica-is-stopped';
 function checkLonghorn(disruption) {
-    const { workloads, node, pods, isDrained, isRemoved, otherNodes, deadNodes = [] } = disruption;
+    const { workloads, node, pods, isDrained, isRemoved, otherNodes, evictedPods, deadNodes = [] } = disruption;
     if (workloads.longhorn === undefined || pods === 'keep-running')
         return [];
     if (workloads.longhorn.kind === 'unknown')
@@ -55739,26 +55734,31 @@ function checkLonghorn(disruption) {
     const { volumes, policy } = workloads.longhorn.value;
     const others = (0,lists/* namesOf */.eZ)(otherNodes.nodes).filter((name) => !deadNodes.includes(name));
     const canMove = ({ isPinned }) => isDrained && !isPinned && others.length > 0;
-    const mayStop = ({ attachedTo }) => policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo));
-    const getsCopy = (volume) => !(0,fate/* risksReplicas */.Kf)(disruption) && canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
+    const movingClaims = evictedPods.flatMap((pod) => otherNodes.admits(pod) ? pod.claims.map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name })) : []);
+    const mayStop = ({ name, attachedTo }) => policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo) && !movingClaims.includes(name));
+    const getsCopy = (volume) => canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
     const last = volumes
         .filter(({ healthyOn }) => healthyOn.includes(node) && !healthyOn.some((name) => others.includes(name)))
         .filter((volume) => !getsCopy(volume) && (isRemoved || !mayStop(volume)));
     if (last.length === 0)
         return isRemoved ? reportRemoval(disruption) : [];
-    const isMandatory = isDrained && !last.every(mayStop) && !(0,fate/* risksReplicas */.Kf)(disruption);
-    const fixes = [chooseFix(disruption, last.every(canMove))];
-    if (isRemoved && !isMandatory)
-        fixes.push(`To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`);
+    const fixes = [];
+    if (last.some(canMove)) {
+        const byPolicy = volumes.some(({ isPinned }) => isPinned)
+            ? ''
+            : `, or set node-drain-policy to ${MOVES}, so that a drain moves the replica`;
+        fixes.push(`In Longhorn, give such a volume a replica on another node${byPolicy}.`);
+    }
+    if (!last.every(canMove)) {
+        const fix = isRemoved
+            ? 'move the data yourself, or delete the volume'
+            : `set its node-drain-policy to ${STOPS}, so that the volume stops with the node`;
+        fixes.push(`If Longhorn cannot move a replica, as that of a strict-local volume, ${fix}.`);
+    }
+    const isMandatory = isDrained && !last.every(mayStop);
+    fixes.push(isMandatory ? 'No override lifts this.' : `To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`);
     const summary = `${node} has the only healthy replica of these Longhorn volumes`;
     return refuseIfAny(summary, (0,lists/* namesOf */.eZ)(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
-}
-function chooseFix({ node, isRemoved }, canMove) {
-    if (canMove)
-        return `Set Longhorn's node-drain-policy to ${MOVES}, so that a drain moves the replica, or give each volume a replica on another node.`;
-    if (isRemoved)
-        return `Move their data off ${node}, or delete them.`;
-    return `Longhorn cannot move it. Set its node-drain-policy to ${STOPS}, so that the volumes stop with the node.`;
 }
 function reportRemoval({ node, clusterPods }) {
     if (!clusterPods.some((pod) => pod.node === node && (0,pods_workloads/* isInstanceManager */.Ng)(pod)))
@@ -55833,7 +55833,7 @@ function checkDuringDrain(disruption, displaced) {
     const serving = pods.filter((pod) => pod.phase === 'Running' && !(0,pods_workloads/* isJobPod */.NH)(pod) && !(0,dns/* isDnsPod */.Lu)(pod));
     const onlyReplicas = serving.filter((pod) => !(0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.admits(pod) && !hasReplicaElsewhere(pod, disruption));
     return [
-        ...warnIfAny(`These pods on ${node} currently fit no other node, so they stay Pending while it is cordoned`, pending.map((each) => `${(0,unschedulable/* describePlaceable */.l$)(each)} (${otherNodes.explain(each)})`), 'Add a node that can run them, or relax their scheduling constraints.'),
+        ...warnIfAny(`These pods on ${node} currently fit no other node, so they stay Pending while it is cordoned`, pending.map((each) => `${(0,unschedulable/* describePlaceable */.l$)(each)} (${otherNodes.explain(each)})`), 'Plan for the downtime. Unless they keep data there, you can add a node that can run them, or relax their scheduling constraints.'),
         ...warnIfAny(`These pods on ${node} have no replica on another node, so they are unavailable until their replacements start`, onlyReplicas.map(pods_workloads/* keyOf */.TN), 'If a short outage is not acceptable, run a second replica where that is possible.'),
     ];
 }
@@ -55982,7 +55982,7 @@ function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, c
     const losingPods = all.filter((each) => isEmptied(each) || each.isRemoved);
     const hasNodeChange = ({ node }) => changes.some((change) => change.node === node);
     const displaced = findDisplaced((0,unschedulable/* withoutVoteOnly */.T7)(workloads), all, changes);
-    const further = [...checkVoteOnly(workloads, all, changes, displaced, now), ...storageResults];
+    const voteOnly = checkVoteOnly(workloads, all, changes, displaced, now);
     const firstUpgraded = all.find(({ upgradesServer }) => upgradesServer);
     const checks = [
         {
@@ -56026,7 +56026,11 @@ function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, c
             passed: 'No local volume is affected.',
         },
     ];
-    return [...checks.flatMap((check) => runCheck(check, further)), ...further];
+    return [
+        ...storageResults,
+        ...checks.flatMap((check) => runCheck(check, [...voteOnly, ...storageResults])),
+        ...voteOnly,
+    ];
 }
 function runCheck({ code, targets, check, passed }, further) {
     const results = targets.flatMap((target) => check(target).map((result) => ({ ...result, code, hosts: [target.host] })));

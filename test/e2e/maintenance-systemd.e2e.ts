@@ -56,7 +56,6 @@ let mirror: Mirror;
 let oldVersion: string;
 let version: string;
 let upgrading: UpgradingFleet;
-let before: readonly string[];
 beforeAll(async () => {
   mirror = await Mirror.start();
   managed = await ManagedFleet.start({ tool, servers: 3, agents: 1, workloads: true });
@@ -89,30 +88,28 @@ async function countStarts(host: string): Promise<number> {
 
 stage('an adoption with fleet_role_upgrade restarts no node that runs the declared version', async () => {
   await declare(oldVersion);
-  before = await instances(fleet, tool);
+  const before = await instances(fleet, tool);
   expectResult(await managed.dispatch({}, upgrading.inputs), 'applied');
   expect([await instances(fleet, tool), mirror.requests]).toEqual([before, []]);
 });
 
-stage('a DNS pod is ready throughout a restart that is killed during the DNS handover', async () => {
+stage('a DNS pod is ready throughout a drain that is killed during the DNS handover', async () => {
   const deployment = await dnsDeployment(fleet);
-  // The upgrade below gives every node a turn, so the default suite restarts only the node of the DNS pod.
   await fleet.until('a DNS pod is ready', async () => (await dnsPods(fleet)).some(({ isReady }) => isReady));
   const [{ node }] = await dnsPods(fleet);
-  const restart = inject('isFullSuite') ? { mode: 'restart' } : { mode: 'restart', host: node };
+  // Only a drain that empties the node moves the DNS pod.
+  const drain = { mode: 'drain', host: node };
   await whileWatchingDns(fleet, async () => {
     const killWhen = (log: string) => log.includes('Waiting for a DNS pod on a node other than');
-    const killed = await dispatch(restart, { killWhen });
+    const killed = await dispatch(drain, { killWhen });
     expect(killed.exitCode, describeRun(killed)).toBeNull();
     expect(await dnsDeployment(fleet)).toEqual(deployment);
     await fleet.until('the handover has left two DNS pods', async () => (await dnsPods(fleet)).length === 2);
     // Only the full suite spends the minute in which the killed run's lock expires.
     if (!inject('isFullSuite')) await managed.deleteLocks();
-    expectResult(await dispatch(restart), 'applied');
+    expectResult(await dispatch(drain), 'applied');
+    expectResult(await dispatch({ mode: 'uncordon', host: node }), 'applied');
   });
-  expect(await restartedSince(fleet, tool, before)).toEqual(
-    inject('isFullSuite') ? [...fleet.machines.keys()].sort() : [node],
-  );
   expect(await dnsDeployment(fleet)).toEqual(deployment);
   expect(await dnsPods(fleet)).toMatchObject([{ isReady: true, hasOwner: true }]);
 });
@@ -275,7 +272,7 @@ stage('a stalled release restarts each node once, and spares a job, a replica an
     const run = await expectMergeToUpgrade(upgrading, proposal, version, { onOutput });
     expect(run.leftInTemp).toEqual([]);
     expect(run.summary.replaceAll('`', '')).toMatch(
-      /stayed on mini-3.*backup \(runs a Job.*broker-\S+ \(blocked by.*db-0 \(fits no.*photos-0 \(fits no.*shell \(has no/,
+      /stayed on mini-3.*backup \(runs a Job.*broker-\S+ \(is blocked by.*db-0 \(has a vol.*photos-0 \(has a vol.*shell \(has no/,
     );
   });
   expect(fewest).toBe(1);

@@ -22,9 +22,9 @@ export class FragilePods extends Pods {
   /** The pods that nothing would bring back, or that have unfinished work. */
   readonly #precious = new Set<string>();
   /** The directories that have data. On a Mac, they are in no mount of the container. */
-  readonly #files: { node: string; path: string; owner: string }[] = [];
+  protected readonly files: { node: string; path: string; owner: string }[] = [];
 
-  #keep(control: () => void): void {
+  protected keep(control: () => void): void {
     this.controllers.push(control);
     control();
   }
@@ -60,13 +60,13 @@ export class FragilePods extends Pods {
       if (pod !== null) this.delete('pods', name, namespace);
       this.controllers.splice(this.controllers.indexOf(control), 1);
     };
-    this.#keep(control);
+    this.keep(control);
   }
 
   /** Every minute, `start` gets a name and a node that the scheduler may choose. */
   #everyMinute(prefix: string, start: (name: string, node: string) => void): void {
     let last: number | undefined;
-    this.#keep(() => {
+    this.keep(() => {
       const minute = Math.floor(this.seconds / 60);
       const nodes = this.schedulableNodes;
       if (minute === last || nodes.length === 0) return;
@@ -97,7 +97,7 @@ export class FragilePods extends Pods {
     const spec = { nodeName, restartPolicy: 'Never', ...withHostPath('/srv/cache') };
     putPod(this, workflow, { owner: null, metadata: { labels: { 'runner-pod': name } }, spec });
     for (const each of [name, workflow]) this.#precious.add(each);
-    this.#keep(() => {
+    this.keep(() => {
       for (const each of this.seconds < endsAt ? [] : [name, workflow]) {
         if (this.pod(each) !== null) this.#precious.delete(each);
         this.delete('pods', each, 'apps');
@@ -108,7 +108,7 @@ export class FragilePods extends Pods {
   /** A pod that its controller creates again whenever it is missing, on any schedulable node. */
   replaced(name: string, first: string, owner: object, { spec = {}, status = READY } = {}): void {
     let generation = 0;
-    this.#keep(() => {
+    this.keep(() => {
       const nodeName = [first, ...this.schedulableNodes].find((each) => this.schedulableNodes.includes(each));
       if (this.pod(name) !== null || nodeName === undefined) return;
       const metadata = { uid: `${name}-${++generation}`, ownerReferences: [{ name, controller: true, ...owner }] };
@@ -136,7 +136,7 @@ export class FragilePods extends Pods {
     }[kind];
     const limit = kind === 'strict' ? { minAvailable: 1 } : { maxUnavailable: 1 };
     const spec = { selector: { matchLabels: { app: name } }, ...limit };
-    this.#keep(() =>
+    this.keep(() =>
       this.put('poddisruptionbudgets.policy', { metadata: { name, namespace: 'apps' }, spec, status: { ...status } }),
     );
   }
@@ -148,7 +148,7 @@ export class FragilePods extends Pods {
     if (kind === 'DaemonSet')
       this.put('daemonsets.apps', { metadata: { name, namespace: 'apps' }, status: { desiredNumberScheduled: 1 } });
     this.replaced(name, node, owner, { spec: withHostPath(path), status });
-    if (kind !== 'DaemonSet') this.#files.push({ node, path, owner: name });
+    if (kind !== 'DaemonSet') this.files.push({ node, path, owner: name });
   }
 
   retainedVolume(name: string, node: string): void {
@@ -160,7 +160,7 @@ export class FragilePods extends Pods {
       nodeAffinity: { required: { nodeSelectorTerms } },
     };
     this.put('persistentvolumes', { metadata: { name }, spec, status: { phase: 'Released' } });
-    this.#files.push({ node, path, owner: name });
+    this.files.push({ node, path, owner: name });
   }
 
   /** Ends the node's pods, apart from those that `survives` selects. */
@@ -171,8 +171,11 @@ export class FragilePods extends Pods {
     }
   }
 
+  /** Every pod that is still on the node has been killed. */
+  protected onNodeStopped(_node: string): void {}
+
   #endFiles(node: string): void {
-    for (const { owner } of this.#files.filter((each) => each.node === node)) this.lost.add(owner);
+    for (const { owner } of this.files.filter((each) => each.node === node)) this.lost.add(owner);
   }
 
   #suffer({ action, host, isIdle, backsUp }, isContainer: boolean): void {
@@ -182,6 +185,7 @@ export class FragilePods extends Pods {
     if (reboots || (restarts && isContainer))
       this.#endPods(host, ({ metadata, spec }) => !metadata.ownerReferences && spec.restartPolicy !== 'Never');
     if ((stops && !backsUp) || action === 'take-out') this.#endPods(host);
+    if (stops || reboots || (restarts && isContainer) || action === 'take-out') this.onNodeStopped(host);
     if (action === 'delete-node' || (isContainer && (stops || restarts || reboots))) this.#endFiles(host);
     this.pass(0);
   }
@@ -220,11 +224,12 @@ export class FragilePods extends Pods {
         const storage = { holder: data === null ? 'agent' : 'server', isSeparate: false, phase: null };
         return systemd || observed.kind !== 'reached' ? observed : { ...observed, storage };
       },
-      inspectStorage: async (_, { paths }) => {
+      inspectStorage: async ({ name }, { paths }) => {
+        const isElsewhere = (path: string) => this.files.some((each) => each.path === path && each.node !== name);
         // The model's local-path volumes are in /storage, which both services mount.
         const lostPaths = paths
           .filter((path) => !path.startsWith('/storage/'))
-          .map((path) => ({ path, isEmpty: false }));
+          .map((path) => ({ path, isEmpty: isElsewhere(path) }));
         return known({ ...UNAFFECTED_STORAGE, lostPaths });
       },
     });

@@ -24,6 +24,8 @@ export class Pods extends FakeCluster {
   readonly evicted: string[] = [];
   /** By workload, the seconds in which it had no ready pod. */
   readonly downtime: Record<string, number> = {};
+  /** How long an operator needs for a piece of work, such as a failover. */
+  operatorSeconds = 0;
   readonly controllers: (() => void)[] = [];
   readonly #isUp: Record<string, () => boolean> = {};
   readonly #longhornApps: string[] = [];
@@ -123,10 +125,11 @@ export class Pods extends FakeCluster {
     const ownerReferences = [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', name: app, controller: true }];
     const names = nodes.map((_, index) => `${app}-${index + 1}`);
     const claims = names.map((name, index) => this.#claim(name, nodes[index], 'local-path'));
-    let primary = 0;
+    let [primary, settledAt] = [0, 0];
     const control = () => {
       const standby = names.findIndex((name, index) => this.isReady(name) && !this.isCordoned(nodes[index]));
-      if (this.isCordoned(nodes[primary]) && standby >= 0) primary = standby;
+      if (!this.isCordoned(nodes[primary])) settledAt = this.seconds;
+      else if (standby >= 0 && this.seconds >= settledAt + this.operatorSeconds) primary = standby;
       for (const [index, name] of names.entries()) {
         const nodeName = this.pod(name)?.spec.nodeName ?? (this.isCordoned(nodes[index]) ? undefined : nodes[index]);
         const labels = { app, role: index === primary ? 'primary' : 'replica' };

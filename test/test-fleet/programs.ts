@@ -10,6 +10,8 @@ const KUBERNETES = '/opt/fleet-role-tools/bin';
 const ETCD = '/opt/fleet-role-etcd';
 /** The oldest bash that conda-forge has. macOS's `sh` is bash 3.2. */
 export const OLD_BASH = '/opt/fleet-role-mac/bin/bash';
+/** The kubelet of the minor release before that of the other programs. */
+export const OLD_KUBELET = '/opt/fleet-role-old-kubelet/bin/kubelet';
 const KUBERNETES_PROGRAMS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'kubectl'];
 
 export interface K3sSource {

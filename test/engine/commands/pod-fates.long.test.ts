@@ -7,17 +7,19 @@ import { propertyRuns } from '../../helpers/property-runs.js';
 import { loseDatastore, onSqlite } from '../../model/events.js';
 import { withMachine } from '../../model/fleet.js';
 import { FragilePods } from '../../model/fragile-pods.js';
+import { SAFE_TO_EVICT, StatefulPods } from '../../model/stateful-pods.js';
 import { isGreen, MINOR, PATCH, textOf, type UpgradingOwner, upgradingOwner } from './upgrading-owner.js';
 
 // Plays each operation through the Action, on nodes with random pods, budgets and volumes. The expected refusals are the
-// table of docs/reference/drains.md, and the losses are what the model has seen.
+// table of docs/reference/drains.md, and the losses are what the model has seen. Operators take up to half an hour for
+// their work. With an even seed, the workloads appear only once the run has begun.
 //
 // FLEET_ROLE_RUNS=N plays the seeds 1 to N.
 
 const ALL = minis(1, 2, 3, 4, 5);
 
 /** What an operation does to the pods that stay on a node. */
-type Effect = 'survive' | 'survive a minor release' | 'restart' | 'end';
+type Effect = 'survive' | 'restart' | 'end';
 
 interface Operation {
   readonly nodes: readonly string[];
@@ -42,7 +44,7 @@ const OPERATIONS: Record<string, Operation> = {
   'a patch upgrade': { nodes: ALL, effect: 'survive', ...merged('upgrade', (owner) => owner.declare(PATCH)()) },
   'a minor upgrade': {
     nodes: ALL,
-    effect: 'survive a minor release',
+    effect: 'survive',
     ...merged('upgrade', (owner) => owner.declare(MINOR)()),
   },
   'a restart': { nodes: ALL, effect: 'survive', ...manual({ mode: 'restart' }) },
@@ -87,17 +89,19 @@ interface Exposure {
 
 const isEmptied = ({ effect }: Exposure) => effect !== 'survive';
 const endsAll = ({ effect }: Exposure) => effect === 'end';
-const endsNever = ({ effect }: Exposure) => effect === 'end' || effect === 'restart';
 const losesFiles = (exposure: Exposure) => exposure.losesFiles;
+const leavesFiles = (exposure: Exposure) => exposure.losesFiles || endsAll(exposure);
 const isRemoved = (exposure: Exposure) => exposure.isRemoved;
 const others = (node: string) => ALL.filter((each) => each !== node).slice(0, 2);
 
+const mounting = (path: string, type?: string) => ({ volumes: [{ name: 'files', hostPath: { path, type } }] });
+
 /** How to create each kind of workload, and when each check must refuse it. */
-const WORKLOADS: Record<string, [(pods: FragilePods, name: string, node: string) => void, object?]> = {
+const WORKLOADS: Record<string, [(pods: StatefulPods, name: string, node: string) => void, object?]> = {
   web: [(pods, name, node) => pods.deploy(name, node)],
   photos: [(pods, name, node) => pods.deploy(name, node, { volume: 'local-path' }), { 'local-volumes': isRemoved }],
   shell: [(pods, name, node) => pods.bare(name, node), { 'bare-pods': endsAll }],
-  once: [(pods, name, node) => pods.bare(name, node, 'Never'), { 'bare-pods': endsNever }],
+  once: [(pods, name, node) => pods.bare(name, node, 'Never'), { 'bare-pods': isEmptied }],
   debugged: [(pods, name, node) => pods.debugger(name, node, 'Succeeded')],
   backup: [(pods, name, node) => pods.job(name, node, 2400, { age: 3000 })],
   endless: [(pods, name, node) => pods.job(name, node, 1e9, { age: 7200 }), { jobs: isEmptied }],
@@ -113,10 +117,25 @@ const WORKLOADS: Record<string, [(pods: FragilePods, name: string, node: string)
   relaxed: [(pods, name, node) => pods.guarded(name, node, 'relaxed')],
   crashing: [(pods, name, node) => pods.guarded(name, node, 'crashing')],
   unevaluable: [(pods, name, node) => pods.guarded(name, node, 'unevaluable'), { 'disruption-budgets': isEmptied }],
-  files: [(pods, name, node) => pods.withFiles(name, node, 'Cluster'), { 'local-volumes': losesFiles }],
+  files: [(pods, name, node) => pods.withFiles(name, node, 'Cluster'), { 'local-volumes': leavesFiles }],
   dumps: [(pods, name, node) => pods.withFiles(name, node, 'Job'), { 'local-volumes': losesFiles }],
   cache: [(pods, name, node) => pods.withFiles(name, node, 'DaemonSet')],
   retained: [(pods, name, node) => pods.retainedVolume(name, node), { 'local-volumes': losesFiles }],
+  wiki: [(pods, name, node) => pods.withDirectory(name, node), { 'local-volumes': leavesFiles }],
+  tutorial: [
+    (pods, name, node) => pods.withDirectory(name, node, { isClaimed: true }),
+    { 'local-volumes': leavesFiles },
+  ],
+  pinned: [
+    (pods, name, node) => pods.withDirectory(name, node, { isPinned: true }),
+    { 'local-volumes': losesFiles, 'pod-placement': isRemoved },
+  ],
+  media: [(pods, name, node) => pods.app(name, node, { ...mounting('/mnt/nfs'), annotations: SAFE_TO_EVICT })],
+  dashboard: [(pods, name, node) => pods.app(name, node, mounting('/var/lib/tailscale/api', 'Socket'))],
+  worker: [(pods, name, node) => pods.app(name, node, { stopSeconds: pods.operatorSeconds })],
+  replicated: [(pods, name, node) => pods.onLonghorn(name, node, ...others(node))],
+  unreplicated: [(pods, name, node) => pods.onLonghorn(name, node), { 'local-volumes': isEmptied }],
+  ceph: [(pods, _, node) => pods.ceph(node, ...others(node)), { 'pod-placement': isRemoved }],
 };
 
 const codesIn = (text: string, pattern: RegExp) =>
@@ -141,51 +160,58 @@ describe.each([
     const placements = fc.uniqueArray(fc.tuple(fc.constantFrom(...Object.keys(WORKLOADS)), nodes), {
       selector: ([kind]) => kind,
       minLength: 3,
-      maxLength: 7,
+      maxLength: 9,
     });
-    const [placed] = await fc.sample(placements, {
+    const [[placed, operatorSeconds]] = await fc.sample(fc.tuple(placements, fc.integer({ min: 1, max: 1800 })), {
       seed: seed * 100 + index * 2 + Number(macs),
       numRuns: 1,
       plugins: [fc.unbiased()],
     });
-    const [owner, pods] = [await upgradingOwner({ macs }), new FragilePods()];
-    pods.commandReboots = title === 'a command';
-    for (const [kind, node] of placed) WORKLOADS[kind][0](pods, kind, node);
+    const [owner, pods] = [await upgradingOwner({ macs }), new StatefulPods()];
+    Object.assign(pods, { commandReboots: title === 'a command', operatorSeconds });
+    const isLate = seed % 2 === 0 && operation.nodes.length > 1;
+    const created: typeof placed = [];
+    const create = (drainedNode?: string) => {
+      created.push(...placed.filter(([, node]) => node !== drainedNode));
+      for (const [kind, node] of created) WORKLOADS[kind][0](pods, kind, node);
+    };
+    if (!isLate) create();
     // Under systemd, a server without its datastore is down. It blocks nothing, and its pods are no loss of the run.
     const [dead, changed] = title === 'a rejoin' && !macs ? [operation.nodes, []] : [[], operation.nodes];
-    const exposed = placed.filter(([, node]) => changed.includes(node)).map(([kind]) => kind);
+
+    const steps: string[] = [];
+    const beforeStep = (state, step) => {
+      if (isLate && step.action === 'drain' && !steps.includes('drain')) create(step.host);
+      steps.push(step.action);
+      return dead.includes(step.host) ? state : pods.options.beforeStep(state, step);
+    };
+    let run = await operation.start(owner, { ...pods.options, beforeStep });
+
+    const exposed = created.filter(([, node]) => changed.includes(node)).map(([kind]) => kind);
     const checks = exposed.flatMap((kind) => Object.entries(WORKLOADS[kind][1] ?? {}));
     const refusing = [...new Set(checks.flatMap(([code, refuses]) => (refuses(exposure) ? code : [])))].sort();
     // Preflight cannot tell whether a crashing pod will recover, so only there may the drain itself fail.
     const mayFail = exposed.includes('crashing') && endsAll(exposure);
-
-    const steps: string[] = [];
-    const beforeStep = (state, step) => {
-      steps.push(`${step.action} ${step.host}`);
-      return dead.includes(step.host) ? state : pods.options.beforeStep(state, step);
-    };
-    let run = await operation.start(owner, { ...pods.options, beforeStep });
-    const story = () => `${JSON.stringify(placed)}\n${plainTextOf(run.check)}`;
-    expect(codesIn(textOf(run), /The preflight check (\S+) failed/g), story()).toEqual(refusing);
-    expect([run.result, [...pods.lost]], story()).toEqual([
-      refusing.length > 0 ? 'refused' : mayFail ? 'failed' : 'applied',
+    const story = () => `${JSON.stringify({ created, operatorSeconds })}\n${plainTextOf(run.check)}`;
+    expect([isGreen(run), [...pods.lost], [...pods.harm]], story()).toEqual([
+      refusing.length === 0 && !mayFail,
+      [],
       [],
     ]);
-    if (run.result === 'refused') expect([steps, pods.evicted], story()).toEqual([[], []]);
+    if (!isLate) expect(codesIn(textOf(run), /The preflight check (\S+) failed/g), story()).toEqual(refusing);
+    if (!isLate && refusing.length > 0) expect([run.result, steps, pods.evicted], story()).toEqual(['refused', [], []]);
 
-    // The owner now enters the overrides that the reports offer.
+    // The owner now sets the policy and enters the overrides that the reports offer.
     let reports = '';
-    for (let attempt = 0; attempt < 2 && !isGreen(run); attempt++) {
-      const form = {
-        ...operation.form,
-        'ignore-preflight': codesIn(textOf(run), /ignore-preflight: ([\w,-]+)/g).join(),
-      };
-      run = await owner.on.manual(form, { ...pods.options, inputs: operation.inputs });
+    for (let attempt = 0; attempt < 4 && !isGreen(run); attempt++) {
+      pods.drainPolicy = /node-drain-policy to ([\w-]+)/.exec(textOf(run))?.[1] ?? pods.drainPolicy;
       reports += plainTextOf(run.check);
+      const form = { ...operation.form, 'ignore-preflight': codesIn(reports, /ignore-preflight: ([\w,-]+)/g).join() };
+      run = await owner.on.manual(form, { ...pods.options, inputs: operation.inputs });
     }
-    expect(isGreen(run), story()).toBe(true);
+    expect([isGreen(run), [...pods.harm]], story()).toEqual([true, []]);
     expect(textOf(run), story()).not.toContain('set ignore-preflight');
-    for (const name of pods.lost) expect(reports, story()).toMatch(new RegExp(`\\b${name}\\b`));
+    for (const name of pods.lost) expect(plainTextOf(run.check), story()).toMatch(new RegExp(`\\b${name}\\b`));
     expect([...pods.lost], story()).not.toContain('runner');
   });
 });

@@ -17,10 +17,11 @@ process.once('exit', () => {
   for (const child of children.keys()) child.kill('SIGKILL');
 });
 
-/** Starts a program that ends with this process. `wrapper` is a command that runs it. */
+/** Starts a program that ends with this process. `wrapper` is a command that runs it. A release may name its own. */
 export function startProgram(name, flags, wrapper = []) {
   const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
-  const [program, ...rest] = [...wrapper, ...DIE_WITH_PARENT, `${HOME}/bin/${name}`, ...args];
+  const path = process.env[`STAND_IN_${name.toUpperCase()}`] ?? `${HOME}/bin/${name}`;
+  const [program, ...rest] = [...wrapper, ...DIE_WITH_PARENT, path, ...args];
   const child = spawn(program, rest, { stdio: ['ignore', 'ignore', 'pipe'], env: ENVIRONMENT });
   mkdirSync(LOGS, { recursive: true });
   child.stderr.setEncoding('utf8').on('data', (text) => appendFileSync(`${LOGS}/${name}.log`, text));

@@ -3,9 +3,8 @@
 // setting `node-drain-policy` can have it move the replica instead, or let the replica stop.
 
 import { formatIgnoreOption } from '#core/messages/option-names.js';
-import { risksReplicas } from '#core/state/pods/fate.js';
 import type { LonghornVolume } from '#core/state/pods/longhorn.js';
-import { isInstanceManager } from '#core/state/pods/workloads.js';
+import { isInstanceManager, keyOf } from '#core/state/pods/workloads.js';
 import { namesOf } from '#core/text/lists.js';
 import type { Disruption } from './disruption.js';
 import { type NodeResult, refuseIfAny, reportUnread } from './results.js';
@@ -14,7 +13,7 @@ const MOVES = 'block-for-eviction-if-contains-last-replica';
 const STOPS = 'allow-if-replica-is-stopped';
 
 export function checkLonghorn(disruption: Disruption): readonly NodeResult[] {
-  const { workloads, node, pods, isDrained, isRemoved, otherNodes, deadNodes = [] } = disruption;
+  const { workloads, node, pods, isDrained, isRemoved, otherNodes, evictedPods, deadNodes = [] } = disruption;
   if (workloads.longhorn === undefined || pods === 'keep-running') return [];
   if (workloads.longhorn.kind === 'unknown')
     return reportUnread("Longhorn's volumes", workloads.longhorn, { isRequired: isRemoved });
@@ -22,29 +21,40 @@ export function checkLonghorn(disruption: Disruption): readonly NodeResult[] {
   const others = namesOf(otherNodes.nodes).filter((name) => !deadNodes.includes(name));
 
   const canMove = ({ isPinned }: LonghornVolume): boolean => isDrained && !isPinned && others.length > 0;
-  // A replica stops once its volume is detached, which a drain brings about only on its own node.
-  const mayStop = ({ attachedTo }: LonghornVolume): boolean =>
-    policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo));
+  // A replica stops once no pod uses its volume. An evicted pod that fits another node attaches the volume again.
+  const movingClaims = evictedPods.flatMap((pod) =>
+    otherNodes.admits(pod) ? pod.claims.map((name) => keyOf({ ...pod, name })) : [],
+  );
+  const mayStop = ({ name, attachedTo }: LonghornVolume): boolean =>
+    policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo) && !movingClaims.includes(name));
   const getsCopy = (volume: LonghornVolume): boolean =>
-    !risksReplicas(disruption) && canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
+    canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
   const last = volumes
     .filter(({ healthyOn }) => healthyOn.includes(node) && !healthyOn.some((name) => others.includes(name)))
     .filter((volume) => !getsCopy(volume) && (isRemoved || !mayStop(volume)));
   if (last.length === 0) return isRemoved ? reportRemoval(disruption) : [];
 
-  // The override alone would only lead to a drain that Longhorn blocks.
-  const isMandatory = isDrained && !last.every(mayStop) && !risksReplicas(disruption);
-  const fixes = [chooseFix(disruption, last.every(canMove))];
-  if (isRemoved && !isMandatory) fixes.push(`To abandon the data, set ${formatIgnoreOption('local-volumes')}.`);
+  const fixes: string[] = [];
+  if (last.some(canMove)) {
+    // The setting is global, so it cannot have one value for these volumes and another for a `strict-local` one.
+    const byPolicy = volumes.some(({ isPinned }) => isPinned)
+      ? ''
+      : `, or set node-drain-policy to ${MOVES}, so that a drain moves the replica`;
+    fixes.push(`In Longhorn, give such a volume a replica on another node${byPolicy}.`);
+  }
+  if (!last.every(canMove)) {
+    const fix = isRemoved
+      ? 'move the data yourself, or delete the volume'
+      : `set its node-drain-policy to ${STOPS}, so that the volume stops with the node`;
+    fixes.push(`If Longhorn cannot move a replica, as that of a strict-local volume, ${fix}.`);
+  }
+  // An override would only lead to a drain that Longhorn blocks.
+  const isMandatory = isDrained && !last.every(mayStop);
+  fixes.push(
+    isMandatory ? 'No override lifts this.' : `To abandon the data, set ${formatIgnoreOption('local-volumes')}.`,
+  );
   const summary = `${node} has the only healthy replica of these Longhorn volumes`;
   return refuseIfAny(summary, namesOf(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
-}
-
-function chooseFix({ node, isRemoved }: Disruption, canMove: boolean): string {
-  if (canMove)
-    return `Set Longhorn's node-drain-policy to ${MOVES}, so that a drain moves the replica, or give each volume a replica on another node.`;
-  if (isRemoved) return `Move their data off ${node}, or delete them.`;
-  return `Longhorn cannot move it. Set its node-drain-policy to ${STOPS}, so that the volumes stop with the node.`;
 }
 
 function reportRemoval({ node, clusterPods }: Disruption): readonly NodeResult[] {

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { DRAIN_CHECKS } from '#core/operations/step.js';
 import { OK } from '#core/operations/step-result.js';
 import { checkWorkloads } from '#core/preflight/pods/workloads.js';
 import { FakeCluster, N1, until } from '../fake-cluster.js';
@@ -17,7 +18,6 @@ afterEach(() => vi.useRealTimers());
 
 const MOVES = 'block-for-eviction-if-contains-last-replica';
 const STOPS = 'allow-if-replica-is-stopped';
-const BOTH = { overrides: ['disruption-budgets', 'local-volumes'] };
 const DEGRADED = { attachedTo: 'n1', isDegraded: true };
 const failLists = () => {
   cluster.intercept = (command) => (command.includes('volumes.longhorn.io') ? { kind: 'refused', why: 'busy' } : null);
@@ -68,25 +68,39 @@ describe('the check local-volumes', () => {
     expect(await findFailures()).toEqual([]);
   });
 
+  it('does not expect a replica to stop if the drain moves its pod', async () => {
+    putLonghornVolume(cluster, 'db', ONLY, { attachedTo: 'mini' });
+    putDrainPolicy(cluster, STOPS);
+    putPod(cluster, 'db', { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'db' } }] } });
+    expect(await findFailures()).toMatchObject([{ fix: expect.stringContaining(MOVES) }]);
+  });
+
+  it('advises one policy for a cluster that has both kinds of replica', async () => {
+    putLonghornVolume(cluster, 'db', { n1: 'healthy' }, { dataLocality: 'strict-local' });
+    putLonghornVolume(cluster, 'files', ONLY);
+    const advice = [...(await findFailures()), ...(await findFailures({ node: 'n1' }))].map(({ fix }) => fix).join();
+    expect(advice.match(/another node|policy to [\w-]+/g)).toEqual(['another node', `policy to ${STOPS}`]);
+  });
+
   it('does not count a replica on a node that is down', async () => {
     putLonghornVolume(cluster, 'db', { ...ONLY, n1: 'healthy' });
     expect(await findFailures({ deadNodes: ['n1'] })).toMatchObject([{ code: 'local-volumes' }]);
   });
 
-  it('does not rely on a move that no drain starts, or that the overrides would cut short', async () => {
+  it('does not rely on a move that no drain starts', async () => {
     putLonghornVolume(cluster, 'db', ONLY);
     putDrainPolicy(cluster, MOVES);
-    for (const change of [{ isDrained: false }, BOTH])
-      expect(await findFailures({ ...REMOVAL, ...change })).toMatchObject([{ isMandatory: false }]);
+    expect(await findFailures({ ...REMOVAL, isDrained: false })).toMatchObject([{ isMandatory: false }]);
   });
 
-  it("lets the only node reboot if its volumes may stop, in spite of Longhorn's budget", async () => {
+  it("lets the only node reboot if its volumes may stop, in spite of Longhorn's budgets", async () => {
     for (const name of ['n1', 'n2']) cluster.delete('nodes', name);
-    putBudget(cluster, 'manager', 0);
-    Object.assign(cluster.get('poddisruptionbudgets.policy', 'manager-budget', 'apps').status, {
-      expectedPods: 1,
-      desiredHealthy: 1,
-    });
+    putPod(cluster, 'attacher', { metadata: { namespace: 'longhorn-system' }, status: READY });
+    for (const [app, namespace] of Object.entries({ manager: 'apps', attacher: 'longhorn-system' })) {
+      putBudget(cluster, app, 0, { namespace });
+      const { status } = cluster.get('poddisruptionbudgets.policy', `${app}-budget`, namespace);
+      Object.assign(status, { expectedPods: 1, desiredHealthy: 1 });
+    }
     putLonghornVolume(cluster, 'db', ONLY, { attachedTo: 'mini' });
     expect(await findFailures()).toMatchObject([{ fix: expect.stringContaining(STOPS) }]);
     putDrainPolicy(cluster, STOPS);
@@ -128,17 +142,16 @@ describe('a drain', () => {
     ['on this node', { n1: 'healthy', mini: 'building' }, DEGRADED, {}],
     ['for which no node has room', { mini: 'healthy', n1: 'healthy' }, { ...DEGRADED, hasNoRoom: true }, {}],
     ['if the replicas keep running', { mini: 'healthy', n1: 'building' }, DEGRADED, { pods: 'keep-running' }],
-    ['with both overrides', { mini: 'healthy', n1: 'building' }, DEGRADED, BOTH],
   ])('does not wait for a rebuild %s', async (_, replicas, options, rules) => {
     putLonghornVolume(cluster, 'db', replicas, options);
     expect((await until(drain(rules))).ok).toBe(true);
   });
 
-  it('fails if the rebuild outlasts drain-timeout, also with the override for budgets', async () => {
+  it('fails if the rebuild outlasts drain-timeout, whatever is overridden', async () => {
     putLonghornVolume(cluster, 'db', { mini: 'healthy', n1: 'building' });
-    const { reason } = await until(drain({ overrides: ['disruption-budgets'] }));
+    const { reason } = await until(drain({ overrides: DRAIN_CHECKS }));
     expect([reason, hasManager()]).toEqual([
-      expect.stringMatching(/15 min: apps\/db\. Wait, and run this again/),
+      expect.stringMatching(/^After 15 min.*: apps\/db\. Wait, and run this again/),
       true,
     ]);
   });

@@ -36189,7 +36189,8 @@ function decideIfBlocked(pod, rules, { budgets }) {
         return 'stays';
     if (rules.pods === 'restart' && !pod.ready && (rules.isDowngrade || isBackingOff(pod)))
         return 'stays';
-    const guardsData = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isInstanceManager */ .Ng)(pod) || (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets).some(({ isPause }) => isPause);
+    const own = (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(pod, budgets);
+    const guardsData = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isInstanceManager */ .Ng)(pod) || own.length === 0 || own.some(({ isPause }) => isPause);
     return rules.overrides?.includes('disruption-budgets') && !guardsData ? 'deleted' : 'fails';
 }
 function awaitsOperator(pod, budgets) {

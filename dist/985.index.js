@@ -25931,9 +25931,10 @@ function buildDrain({ members }, { host, action }) {
         return host.drainAction;
     if (action.action === 'run-command')
         return { ...host.drainAction, pods: 'restart' };
-    const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion);
-    const drain = { ...host.drainForRestart, ...(isDowngrade && { isDowngrade }) };
-    return drain.pods === 'keep-running' && members.nodes?.size === 1 ? { ...drain, onlyCordons: true } : drain;
+    const drain = host.drainForRestart;
+    if (drain.pods === 'keep-running')
+        return members.nodes?.size === 1 ? { ...drain, onlyCordons: true } : drain;
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion) ? { ...drain, isDowngrade: true } : drain;
 }
 function recordNode(host) {
     return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeBeforeRestart */ .Lb)(host) }] : [];

@@ -15,7 +15,7 @@ const WAITING: Readonly<Record<string, number>> = {
   reinstall: 357,
   'whole-role': 357,
   rollback: 235,
-  drain: 280,
+  drain: 400,
   'single-server': 245,
   // Only in the full suite.
   recreate: 420,

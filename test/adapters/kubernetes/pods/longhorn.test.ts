@@ -128,13 +128,14 @@ describe('a drain', () => {
   it('evicts nothing from the failure of a replica until the end of its rebuild', async () => {
     putPod(cluster, 'web');
     putLonghornVolume(cluster, 'db', { mini: 'healthy', n1: 'failed' }, DEGRADED);
+    const start = Date.now();
     const result = await until(drain(), (second) => {
       const n1 = ['failed', 'building', 'healthy'][Math.floor(second / 400)];
       if (second <= 800) expect([hasManager(), cluster.get('pods', 'web', 'apps') !== null]).toEqual([true, true]);
       if (second % 400 === 0)
         putLonghornVolume(cluster, 'db', { mini: 'healthy', n1 }, { ...DEGRADED, isDegraded: second < 800 });
     });
-    expect([result, hasManager()]).toEqual([OK, false]);
+    expect([result, hasManager(), Date.now() - start >= 800_000]).toEqual([OK, false, true]);
   });
 
   it.each([

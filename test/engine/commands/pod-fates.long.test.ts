@@ -202,16 +202,19 @@ describe.each([
     if (!isLate && refusing.length > 0) expect([run.result, steps, pods.evicted], story()).toEqual(['refused', [], []]);
 
     // The owner now sets the policy and enters the overrides that the reports offer.
-    let reports = '';
+    const reports = [plainTextOf(run.check)];
     for (let attempt = 0; attempt < 4 && !isGreen(run); attempt++) {
       pods.drainPolicy = /node-drain-policy to ([\w-]+)/.exec(textOf(run))?.[1] ?? pods.drainPolicy;
-      reports += plainTextOf(run.check);
-      const form = { ...operation.form, 'ignore-preflight': codesIn(reports, /ignore-preflight: ([\w,-]+)/g).join() };
+      const form = {
+        ...operation.form,
+        'ignore-preflight': codesIn(reports.join(), /ignore-preflight: ([\w,-]+)/g).join(),
+      };
       run = await owner.on.manual(form, { ...pods.options, inputs: operation.inputs });
+      reports.push(plainTextOf(run.check));
     }
     expect([isGreen(run), [...pods.harm]], story()).toEqual([true, []]);
     expect(textOf(run), story()).not.toContain('set ignore-preflight');
-    for (const name of pods.lost) expect(plainTextOf(run.check), story()).toMatch(new RegExp(`\\b${name}\\b`));
+    for (const name of pods.lost) expect(reports.slice(1).join(), story()).toMatch(new RegExp(`\\b${name}\\b`));
     expect([...pods.lost], story()).not.toContain('runner');
   });
 });

@@ -35850,7 +35850,7 @@ function offerConsentForFiles() {
     return `If all nodes share a pod's hostPath, or the pod can do without it, ${CONSENT}.`;
 }
 function adviseOnFiles(node) {
-    return `Tie such a pod to its node with the nodeSelector kubernetes.io/hostname: ${node}. ${offerConsentForFiles()} To leave the files behind in this run, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('local-volumes')}.`;
+    return `If such a pod has no other replica, give it the nodeSelector kubernetes.io/hostname: ${node}. Otherwise move its data to a local-path volume. ${offerConsentForFiles()} To leave the files behind in this run, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('local-volumes')}.`;
 }
 function adviseToWait() {
     return `Wait, and run this again, or increase ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionToChange */ .fN)('drain-timeout')}.`;

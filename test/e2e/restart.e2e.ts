@@ -70,7 +70,9 @@ describe('two nodes', () => {
     await fleet.create(DEPLOYMENTS, slowDeployment('web', 30));
     removeAfterwards('deployment web');
     await untilReady('web', 2);
-    expect(await fewestReady(fleet, 'web', async () => expectResult(await restart(), 'applied'))).toBe(1);
+    // Neither replica fits the other node, so only a restart with a command evicts them.
+    const command = `docker exec ${containerOf('$FLEET_ROLE_HOST')} systemctl try-restart 'k3s*.service'`;
+    expect(await fewestReady(fleet, 'web', async () => expectResult(await restart({ command }), 'applied'))).toBe(1);
   });
 
   test('a DaemonSet that the restart breaks holds the next node back, until the wait is overridden', async () => {

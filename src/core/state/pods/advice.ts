@@ -24,8 +24,9 @@ export function offerConsentForFiles(): string {
   return `If all nodes share a pod's hostPath, or the pod can do without it, ${CONSENT}.`;
 }
 
+/** All replicas share a pod template, so its nodeSelector would take the others away from their own files. */
 export function adviseOnFiles(node: string): string {
-  return `Tie such a pod to its node with the nodeSelector kubernetes.io/hostname: ${node}. ${offerConsentForFiles()} To leave the files behind in this run, set ${formatIgnoreOption('local-volumes')}.`;
+  return `If such a pod has no other replica, give it the nodeSelector kubernetes.io/hostname: ${node}. Otherwise move its data to a local-path volume. ${offerConsentForFiles()} To leave the files behind in this run, set ${formatIgnoreOption('local-volumes')}.`;
 }
 
 export function adviseToWait(): string {

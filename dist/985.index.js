@@ -36127,7 +36127,7 @@ function staysForDns(pod, { pods, overrides }, { otherNodes }) {
     if (pods === 'keep-running' || overrides?.includes('cluster-dns'))
         return true;
     const isReplaceable = (pod.controller !== null || (0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isReleased */ .OZ)(pod)) && otherNodes.admits(pod);
-    return pod.ready && !isReplaceable && !otherNodes.reachablePods.some((other) => other.ready && (0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .isDnsPod */ .Lu)(other));
+    return pod.ready && !isReplaceable && (0,_dns_js__WEBPACK_IMPORTED_MODULE_0__/* .readyDnsPods */ .pt)(otherNodes.pods, otherNodes.nodes).length === 0;
 }
 function findAnchor(pod, around) {
     if (isBarePod(pod, around))
@@ -36479,8 +36479,8 @@ class Placement {
         const obstacleOn = this.#obstacleFinder({ ...pod, requests: { cpu: 0, memory: 0 } });
         return this.nodes.some((node) => obstacleOn(asReadyAndUncordoned(node)) === null);
     }
-    get reachablePods() {
-        return this.nodes.flatMap(({ name, ready }) => (ready && this.#residents.get(name)) || []);
+    get pods() {
+        return this.nodes.flatMap(({ name }) => this.#residents.get(name) ?? []);
     }
     assign(pod, node) {
         this.#residents.set(node, [...(this.#residents.get(node) ?? []), pod]);

@@ -27,6 +27,7 @@ interface Replica {
   since: number;
 }
 
+export const mounting = (path: string, type?: string) => ({ volumes: [{ name: 'files', hostPath: { path, type } }] });
 const claim = (claimName: string) => ({ name: 'data', persistentVolumeClaim: { claimName } });
 
 export class StatefulPods extends FragilePods {

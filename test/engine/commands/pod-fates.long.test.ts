@@ -7,7 +7,7 @@ import { propertyRuns } from '../../helpers/property-runs.js';
 import { loseDatastore, onSqlite } from '../../model/events.js';
 import { withMachine } from '../../model/fleet.js';
 import { FragilePods } from '../../model/fragile-pods.js';
-import { SAFE_TO_EVICT, StatefulPods } from '../../model/stateful-pods.js';
+import { mounting, SAFE_TO_EVICT, StatefulPods } from '../../model/stateful-pods.js';
 import { isGreen, MINOR, PATCH, textOf, type UpgradingOwner, upgradingOwner } from './upgrading-owner.js';
 
 // Plays each operation through the Action, on nodes with random pods, budgets and volumes. The expected refusals are the
@@ -93,8 +93,6 @@ const losesFiles = (exposure: Exposure) => exposure.losesFiles;
 const leavesFiles = (exposure: Exposure) => exposure.losesFiles || endsAll(exposure);
 const isRemoved = (exposure: Exposure) => exposure.isRemoved;
 const others = (node: string) => ALL.filter((each) => each !== node).slice(0, 2);
-
-const mounting = (path: string, type?: string) => ({ volumes: [{ name: 'files', hostPath: { path, type } }] });
 
 /** How to create each kind of workload, and when each check must refuse it. */
 const WORKLOADS: Record<string, [(pods: StatefulPods, name: string, node: string) => void, object?]> = {

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { SAFE_TO_EVICT, StatefulPods } from '../../model/stateful-pods.js';
+import { mounting, SAFE_TO_EVICT, StatefulPods } from '../../model/stateful-pods.js';
 import { isGreen, textOf, upgradingOwner } from './upgrading-owner.js';
 
 // A year of maintenance on clusters with the kinds of workload that public k3s repositories deploy. None of them has a
 // reason to be refused, so every run must be green without an override, and harm nothing.
 
 const MONTH_SECONDS = 30 * 24 * 3600;
-const mounting = (path: string, type?: string) => ({ volumes: [{ name: 'files', hostPath: { path, type } }] });
 
 const CLUSTERS: Record<string, (pods: StatefulPods) => void> = {
   'Longhorn and CloudNativePG'(pods) {

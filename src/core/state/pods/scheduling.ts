@@ -155,9 +155,9 @@ export class Placement {
     return this.nodes.some((node) => obstacleOn(asReadyAndUncordoned(node)) === null);
   }
 
-  /** The pods of the Ready nodes. */
-  get reachablePods(): readonly Pod[] {
-    return this.nodes.flatMap(({ name, ready }) => (ready && this.#residents.get(name)) || []);
+  /** The pods on these nodes. */
+  get pods(): readonly Pod[] {
+    return this.nodes.flatMap(({ name }) => this.#residents.get(name) ?? []);
   }
 
   /** Later pods must fit beside this one. */

@@ -55873,7 +55873,7 @@ function checkVolumes(disruption, displaced) {
     const until = rejectsPodsAfterwards ? 'admits them again' : 'is uncordoned';
     return [
         ...refuseIfAny(`These pods would start on another node, without their files on ${node}`, listRefused(disruption, 'local-volumes'), (0,advice/* adviseOnFiles */.ri)(node)),
-        ...warnIfAny(`These pods on ${node} may start on another node, without their files`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.files)).map(pods_workloads/* keyOf */.TN), `The files stay on ${node}.`),
+        ...warnIfAny(`These pods on ${node} may start on another node, without their files`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.files)).map(pods_workloads/* keyOf */.TN), 'Copy what they still need before the run.'),
         ...warnIfAny(`These volumes exist only on ${node}, so their pods cannot use them until it ${until}`, localVolumes, 'Plan for the downtime, or move the data to replicated storage.'),
         ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.files))),
     ];

@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
 import * as clusterModule from '#adapters/kubernetes/cluster.js';
 import { FakeCluster } from '../adapters/kubernetes/fake-cluster.js';
-import { putPod, READY, waiting } from '../adapters/kubernetes/objects.js';
+import { putPod, READY, UNSCHEDULABLE, waiting } from '../adapters/kubernetes/objects.js';
 import type { JobOptions } from '../docs/on-github.js';
 import { minis } from '../docs/samples/operator.js';
 import type { Stored } from '../helpers/kubectl.js';
@@ -26,6 +26,10 @@ export class Pods extends FakeCluster {
   readonly downtime: Record<string, number> = {};
   /** How long an operator needs for a piece of work, such as a failover. */
   operatorSeconds = 0;
+  /** The error with which a node's kubelet fails to create the sandbox of a Job's pod. */
+  sandboxErrorOn = (_node: string): string | undefined => undefined;
+  admitsPods = true;
+  readonly #jobStarts = new Map<string, number>();
   readonly controllers: (() => void)[] = [];
   readonly #isUp: Record<string, () => boolean> = {};
   readonly #longhornApps: string[] = [];
@@ -40,6 +44,7 @@ export class Pods extends FakeCluster {
       const status = { ...READY, allocatable: { cpu: '4', memory: '8Gi' } };
       this.put('nodes', { metadata: { name, labels }, spec: {}, status });
     }
+    this.put('configmaps', { metadata: { name: 'fleet-role', namespace: 'kube-system' } });
     // The in-memory API has no custom resources. An operator's object declares no `replicas`.
     this.intercept = (command, respond) => {
       const owner = /^get (?:Cluster|InstanceManager)\.\S+/.test(command);
@@ -64,6 +69,28 @@ export class Pods extends FakeCluster {
     for (const [name, isUp] of Object.entries(this.#isUp))
       if (!isUp()) this.downtime[name] = (this.downtime[name] ?? 0) + seconds;
     for (const control of [...this.controllers]) control();
+    this.#runJobs();
+  }
+
+  /** Kubernetes' controllers for Jobs and their time to live, and a kubelet that lacks the image. See drain.e2e.ts. */
+  #runJobs(): void {
+    for (const { metadata, spec } of this.list('jobs.batch')) {
+      const { name, namespace } = metadata;
+      const startedAt = this.#jobStarts.get(name) ?? this.seconds;
+      this.#jobStarts.set(name, startedAt);
+      if (this.seconds - startedAt >= spec.activeDeadlineSeconds) {
+        this.delete('pods', name, namespace);
+        if (spec.ttlSecondsAfterFinished === 0) this.delete('jobs.batch', name, namespace);
+      } else if (this.admitsPods) {
+        const message = this.sandboxErrorOn(spec.template.spec.nodeName);
+        const status = { phase: 'Pending', ...waiting(message ? 'ContainerCreating' : 'ErrImageNeverPull') };
+        const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, controller: true }];
+        const { labels } = spec.template.metadata;
+        putPod(this, name, { metadata: { namespace, labels, ownerReferences }, spec: spec.template.spec, status });
+        if (message)
+          this.put('events', { metadata, involvedObject: { uid: name }, reason: 'FailedCreatePodSandBox', message });
+      }
+    }
   }
 
   /** A volume that only this node can use. Returns the pod's reference to it. */
@@ -110,7 +137,7 @@ export class Pods extends FakeCluster {
       if (this.pod(name) === null) [name, readyAt] = [`${app}-${++this.#count}`, name === '' ? 0 : undefined];
       const candidates = volume ? [first] : [first, ...NODES];
       const node = this.pod(name)?.spec.nodeName ?? candidates.find((each) => this.#isSchedulable(each));
-      if (node === undefined) return put(node, { phase: 'Pending' });
+      if (node === undefined) return put(node, UNSCHEDULABLE);
       if (readyAt === undefined) [readyAt, this.#nextPullSeconds] = [this.seconds + this.#nextPullSeconds, 5];
       const isReady = this.seconds >= readyAt && !this.#asleep.has(node);
       put(node, isReady ? READY : { phase: 'Pending', ...waiting('ContainerCreating') });
@@ -136,7 +163,7 @@ export class Pods extends FakeCluster {
         putPod(this, name, {
           metadata: { labels, ownerReferences, uid: this.pod(name)?.metadata.uid ?? `uid-${++this.#count}` },
           spec: { nodeName, volumes: [claims[index]] },
-          status: nodeName === undefined ? { phase: 'Pending' } : READY,
+          status: nodeName === undefined ? UNSCHEDULABLE : READY,
         });
       }
       // The operator undoes any edit of its budget.
@@ -214,6 +241,9 @@ export class Pods extends FakeCluster {
         ...model,
         observeWorkloads: real.observeWorkloads,
         recordBaseline: real.recordBaseline,
+        awaitBaseline: real.awaitBaseline,
+        discardBaseline: real.discardBaseline,
+        observeDamage: real.observeDamage,
         executeStep: async (...call) => {
           const { action, host } = call[1];
           this.#follow(simulation.state);

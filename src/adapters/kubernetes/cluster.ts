@@ -1,11 +1,14 @@
 import type { Host } from '#core/fleet/fleet.js';
 import { takesPartInController } from '#core/fleet/tools/collection-override.js';
 import type { MaintenanceRecord } from '#core/operations/restart-record.js';
+import type { Turn } from '#core/operations/step.js';
 import { OK, type StepResult } from '#core/operations/step-result.js';
 import type { ServerObservation } from '#core/state/observed/cluster.js';
 import type { Known } from '#core/state/observed/known.js';
 import type { PendingWork } from '#core/state/observed/last-applied-record.js';
 import type { ClusterEvidence } from '#core/state/observed/preflight-evidence.js';
+import type { Damage } from '#core/state/pods/comparison.js';
+import { WorkloadWatch } from '#core/state/pods/workload-watch.js';
 import type { Workloads } from '#core/state/pods/workloads.js';
 import { verifyCertificateName } from './certificate.js';
 import { type SnapshotResult, saveSnapshot } from './etcd/snapshot.js';
@@ -25,7 +28,10 @@ import { reachKubelet } from './nodes/readiness.js';
 import { Watches } from './nodes/restart-watch.js';
 import { observeServer, type Topic } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
-import { recordBaseline } from './pods/baseline.js';
+import { awaitBaseline } from './pods/await-workloads.js';
+import { storeUpgradeBaseline } from './pods/baseline.js';
+import { observeDamage } from './pods/compare-workloads.js';
+import { recordBaseline } from './pods/record-baseline.js';
 import { findOwnNodes, observeWorkloads } from './pods/workloads.js';
 import { probeCluster } from './preflight.js';
 import { markPlannedRestart, readRoleController } from './role-controller.js';
@@ -58,8 +64,14 @@ export interface ClusterApi {
     maintenance: MaintenanceRecord | null,
     history?: UpgradeHistory,
   ): Promise<StepResult>;
-  /** Stores how ready a node's workloads are, for a restart without a drain. A drain does that itself. */
-  recordBaseline(through: readonly Host[], node: string): Promise<StepResult>;
+  /** Stores how ready the workloads are, for a restart of this node without a drain. A drain does that itself. */
+  recordBaseline(through: readonly Host[], node: string, turn?: Turn): Promise<StepResult>;
+  /** Waits, at the end of a run, until all workloads have reached their baseline. */
+  awaitBaseline(through: readonly Host[], turn?: Turn): Promise<StepResult>;
+  /** Deletes the baseline of an upgrade that has ended. */
+  discardBaseline(through: readonly Host[]): Promise<StepResult>;
+  /** Compares the workloads with the baseline of an unfinished upgrade, whose release these nodes have got. */
+  observeDamage(through: readonly Host[], upgraded: readonly string[]): Promise<Damage | null>;
   reachesKubelet(through: readonly Host[], node: string): Promise<boolean>;
   /** Aborted when another client takes or releases the lock. */
   readonly lockLoss: AbortSignal;
@@ -88,7 +100,7 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
   const watches = new Watches(options);
   let lock: ClusterLock | null = null;
   const kubectlOf = (host: Host): Kubectl => guardWrites(connect(host), async () => lock?.confirmAfterSleep() ?? OK);
-  const stepOptions = { ...options, recovered: new Map<string, number>(), seenReady: {}, trials: new Set<string>() };
+  const stepOptions = { ...options, workloads: new WorkloadWatch() };
   const serversOf = (hosts: readonly Host[]): Servers => new Servers(() => hosts.map(kubectlOf));
   return {
     observe: (server, topics) => observeServer(kubectlOf(server), topics),
@@ -105,7 +117,10 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
     recordPending: (through, pending) => recordPending(serversOf(through), pending, options),
     recordMaintenance: (through, maintenance, history) =>
       recordMaintenance(serversOf(through), maintenance, options, history),
-    recordBaseline: (through, node) => recordBaseline(serversOf(through), node, stepOptions),
+    recordBaseline: (through, node, turn) => recordBaseline(serversOf(through), node, stepOptions, turn),
+    awaitBaseline: (through, turn) => awaitBaseline(serversOf(through), stepOptions, turn),
+    discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null, options.clock()),
+    observeDamage: (through, upgraded) => observeDamage(serversOf(through), upgraded, options.clock()),
     reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
     lockLoss: lockLoss.signal,
     async acquire(through, resetAt) {

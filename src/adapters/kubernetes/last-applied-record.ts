@@ -1,6 +1,6 @@
 // The ConfigMap kube-system/fleet-role, in which runs leave five things for later runs: the last applied commit, the
 // work that is still pending, the progress of a restart or an upgrade, the versions of halted upgrades, and the way
-// back. See docs/development/stored-formats.md.
+// back. An upgrade also keeps its baseline there (pods/baseline.ts). See docs/development/stored-formats.md.
 
 import { MAINTENANCE_MODES, type MaintenanceRecord, type WayBack } from '#core/operations/restart-record.js';
 import type { StepResult } from '#core/operations/step-result.js';
@@ -17,7 +17,7 @@ import type { Servers } from './kubectl/failover.js';
 import { create, mergePatch } from './kubectl/kubectl.js';
 import type { ClusterOptions } from './options.js';
 
-const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
+export const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
 
 /**
  * Part of a merge patch for `data`. It deletes the keys of stored format 1, which would otherwise go stale. That

@@ -12,6 +12,7 @@ export const CHECKS = {
   'upgrade-running': { title: 'Upgrade in progress', level: 'blocking' },
   'upgrade-path': { title: 'Upgrade path', level: 'blocking' },
   'known-issues': { title: 'Known issues of the release', level: 'blocking' },
+  workloads: { title: 'Workloads on the new release', level: 'blocking' },
   'api-outage': { title: 'API availability', level: 'blocking' },
   command: { title: 'Command', level: 'blocking' },
   'runner-selector': { title: 'Runner selector', level: 'blocking' },

@@ -48,21 +48,8 @@ export class Scope extends PlannedSteps {
     this.servers = hosts.filter((host) => host.isHealthyVoter || (host.isOnSqlite && isRunning(host, 'server')));
   }
 
-  /**
-   * The command that repeats this run, which a report prints after a failed check. Undefined for a restart or an
-   * upgrade that runs a shell command from the operator on each host, because that may contain secrets.
-   */
   get command(): FleetRoleCommand | undefined {
-    const { state } = this.facts;
-    const run = runOf(state);
-    const switches = collectSwitches(state.intent);
-    if (run.kind === 'rejoin' || run.kind === 'drain' || run.kind === 'uncordon')
-      return { kind: run.kind, host: run.host ?? '', ...switches };
-    if (run.kind !== 'maintenance') return { ...APPLY, ...switches };
-    const { mode, host, usesCommand } = run.request;
-    if (usesCommand) return undefined;
-    if (host === null) return { kind: 'maintenance', mode, ...switches };
-    return { kind: 'maintenance', mode, host, ...switches };
+    return commandOf(this.facts.state);
   }
 
   /**
@@ -174,4 +161,20 @@ export function canProbe(host: HostFacts): boolean {
     const isSystemdUnit = service?.program !== undefined;
     return isSystemdUnit || service?.state === 'running' || service?.state === 'held';
   });
+}
+
+/**
+ * The command that repeats this run, which a report prints after a failed check. Undefined for a restart or an
+ * upgrade that runs a shell command from the operator on each host, because that may contain secrets.
+ */
+export function commandOf(state: ClusterState): Exclude<FleetRoleCommand, { readonly kind: 'status' }> | undefined {
+  const run = runOf(state);
+  const switches = collectSwitches(state.intent);
+  if (run.kind === 'rejoin' || run.kind === 'drain' || run.kind === 'uncordon')
+    return { kind: run.kind, host: run.host ?? '', ...switches };
+  if (run.kind !== 'maintenance') return { ...APPLY, ...switches };
+  const { mode, host, usesCommand } = run.request;
+  if (usesCommand) return undefined;
+  if (host === null) return { kind: 'maintenance', mode, ...switches };
+  return { kind: 'maintenance', mode, host, ...switches };
 }

@@ -44,6 +44,7 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
   // A pull request that leaves the inventory alone may be the repair of the workflow, which a required check must admit.
   if (refusals.length > 0)
     return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
+  if (notes.some(({ failure }) => failure !== undefined)) return 'failed';
   if (steps.length === 0) return notes.some(failsDriftCheck) ? 'drifted' : 'unchanged';
   if (COMMANDS[mode].report === 'drift') return 'drifted';
   if (!executesSteps(report)) return 'planned';

@@ -155,8 +155,8 @@ function checkInactiveGuards(facts: Facts): readonly Fault[] {
 }
 
 /** Warns of a `restart` or an `upgrade` that was begun and not finished. */
-function checkUnfinishedMaintenance(facts: Facts, { workloads }: StatusEvidence): readonly Fault[] {
-  const badRelease = badReleaseNotes(facts, workloads);
+function checkUnfinishedMaintenance(facts: Facts, { damage = null }: StatusEvidence): readonly Fault[] {
+  const badRelease = badReleaseNotes(facts, damage);
   if (badRelease.length > 0) return badRelease.map(errorFromNotice);
   return maintenanceNotes(facts).map((note) => asWarning(errorFromNotice(note)));
 }

@@ -45,6 +45,10 @@ export const startedAgo = (seconds: number) => ({ startTime: new Date(Date.now()
 export const READY = { conditions: [{ type: 'Ready', status: 'True' }] };
 export const waiting = (reason: string) => ({ containerStatuses: [{ state: { waiting: { reason } } }] });
 
+export const UNSCHEDULABLE = {
+  phase: 'Pending',
+  conditions: [{ type: 'PodScheduled', status: 'False', message: '1 node(s) were unschedulable' }],
+};
 export const CRASHING = { conditions: [{ type: 'Ready', status: 'False' }], ...waiting('CrashLoopBackOff') };
 
 /** A pod of k3s's CoreDNS Deployment. `name` is `coredns-HASH-DIGIT`. */

@@ -36,6 +36,8 @@ const CONTROLLERS = [
   'replicaset',
   'statefulset',
   'daemonset',
+  'job',
+  'ttl-after-finished',
   'disruption',
   'nodelifecycle',
   'taint-eviction-controller',

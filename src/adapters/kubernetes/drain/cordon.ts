@@ -6,7 +6,6 @@
 
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import type { TakenOut } from '#core/state/observed/cluster.js';
-import { hasServerLabel } from '#core/state/pods/node-changes.js';
 import { formatTaint } from '#core/state/role-change/taints.js';
 import type { Servers } from '../kubectl/failover.js';
 import { json, type Query, query, runQuery } from '../kubectl/query.js';
@@ -27,7 +26,6 @@ export interface NodeState {
   readonly cordon: 'none' | 'ours' | 'foreign';
   /** The Node has the annotation `CORDON`, which may be stale. */
   readonly isAnnotated: boolean;
-  readonly isServer: boolean;
   readonly taints: readonly string[];
   /** Set while the node is both cordoned and marked as taken out. */
   readonly takenOut: TakenOut | undefined;
@@ -43,7 +41,6 @@ interface ManagedFields {
 
 const FIELDS = {
   name: '.metadata.name',
-  labels: '.metadata.labels',
   ready: READY_FIELD,
   unschedulable: '.spec.unschedulable',
   run: annotationField(CORDON),
@@ -66,7 +63,6 @@ export function nodeQuery(node: string): Query<NodeState> {
       isAnnotated,
       // A stale mark means that another client has cordoned the node since, so that cordon must stay.
       takenOut: mark && { ...mark, keepsCordon: mark.keepsCordon || isAnnotationStale(managers, TAKEN_OUT) },
-      isServer: hasServerLabel(json(cells.labels, {})),
       taints: (parseTaints(cells.taints) ?? []).map(formatTaint),
     };
   });

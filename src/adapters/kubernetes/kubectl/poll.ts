@@ -23,7 +23,7 @@ export async function poll(
   if (result.ok) return OK;
   if (signal.aborted) return failed('The run was cancelled while waiting.');
   const reason = `${result.reason}. The step timed out after ${seconds} seconds (${bareOption('step-timeout')}).`;
-  return { ok: false, reason, hasTimedOut: true };
+  return { ...result, reason, hasTimedOut: true };
 }
 
 /** The length of a wait, for a message. It is rounded down. */

@@ -5,11 +5,11 @@
 
 import type { NodeBeforeRestart } from '#core/operations/restart-record.js';
 import type { TakenOut } from '#core/state/observed/cluster.js';
-import type { Baseline } from '#core/state/pods/baseline.js';
+import type { Counts } from '#core/state/pods/baseline.js';
 
 /** Names the run that cordoned a node. fleet-role never removes a cordon that lacks this annotation. */
 export const CORDON = 'fleet-role/cordoned-by';
-/** Holds the `Baseline`, as JSON: how many ready pods each of the node's workloads had before the drain. */
+/** Holds `Counts`, as JSON: how many ready pods each of the node's own workloads had before the drain. */
 export const BASELINE = 'fleet-role/ready-before';
 /** Holds a `NodeBeforeRestart`, as JSON, with which a rollout compares the node after it has restarted k3s. */
 export const BEFORE_RESTART = 'fleet-role/before-restart';
@@ -53,7 +53,7 @@ export function parseTakenOut(text: string | null): TakenOut | undefined {
 }
 
 /** Null if the annotation is missing. A malformed one counts as empty, so that `awaitWorkloads` still removes it. */
-export function parseBaseline(text: string): Baseline | null {
+export function parseBaseline(text: string): Counts | null {
   if (text === '') return null;
   try {
     const counts = Object.entries<unknown>(JSON.parse(text));

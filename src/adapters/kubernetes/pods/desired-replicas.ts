@@ -2,10 +2,11 @@
 // example, will never have as many ready pods as before, so the run must not wait for them.
 
 import { type Known, known } from '#core/state/observed/known.js';
-import type { DesiredReplicas, Workload } from '#core/state/pods/baseline.js';
+import type { Workload } from '#core/state/pods/baseline.js';
+import type { DesiredReplicas } from '#core/state/pods/comparison.js';
 import type { NamespacedName } from '#core/state/pods/workloads.js';
 import type { Servers } from '../kubectl/failover.js';
-import { type Query, query } from '../kubectl/query.js';
+import { parseIfInstalled, type Query, query } from '../kubectl/query.js';
 import { NAME_FIELDS } from './workloads.js';
 
 const RESOURCES: ReadonlyMap<string, string> = new Map([
@@ -55,8 +56,8 @@ export async function readDesiredReplicas<T extends Workload>(
   const byKind = Map.groupBy(workloads, ({ kind }) => kind);
   const lists = [...byKind].map(([kind, own]) => ({ ...desiredReplicasQuery(kind), own }));
   const results = lists.length === 0 ? [] : await servers.run(lists);
-  return lists.flatMap(({ parse, own }, index) => {
-    const listed = parse(results[index]);
+  return lists.flatMap(({ own, ...request }, index) => {
+    const listed = parseIfInstalled(request, results[index]);
     return own.map((workload): readonly [T, Known<DesiredReplicas | null>] => {
       if (listed.kind === 'unknown') return [workload, listed];
       // A pod's owner can be cluster-scoped, in which case it has no namespace.

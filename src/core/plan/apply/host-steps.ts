@@ -1,5 +1,6 @@
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
+import { ignoresCheck } from '#core/state/restart/overridable-checks.js';
 import { fence, planMemberRemoval } from '../etcd/member-removal.js';
 import { needsEtcdMigration, planEtcdMigration } from '../etcd/sqlite-migration.js';
 import { type HostPlan, proceed, refuseHost, step } from '../host-plan.js';
@@ -33,6 +34,7 @@ export function planHost(facts: Facts, host: HostFacts): HostPlan {
 }
 
 function planNextPart(facts: Facts, host: HostFacts): HostPlan {
+  if (host.desiredRole === 'nobody' && host.did('drain', 'await-workloads')) return planWaitBeforeRemoval(facts, host);
   if (host.needsMemberRemoval) return planMemberRemoval(facts, host);
   if (host.hasStaleNodePassword) return planPasswordReset(host);
   if (needsEtcdMigration(facts, host)) return planEtcdMigration(host);
@@ -40,6 +42,22 @@ function planNextPart(facts: Facts, host: HostFacts): HostPlan {
   const premature = checkAddedAgentsJoined(facts, host);
   if (premature !== null) return refuseHost(premature);
   return planRoleChange(facts, host);
+}
+
+/**
+ * The evicted pods have to run elsewhere before the node leaves, and before the next one is drained. If they do not, an
+ * agent stays. A server leaves regardless, because half of its replacement would leave an even number of servers.
+ */
+function planWaitBeforeRemoval({ state: { intent } }: Facts, host: HostFacts): HostPlan {
+  const mustFinish = host.hasServer || intent.rollsBack !== undefined || ignoresCheck(intent, 'workloads');
+  const wait = {
+    action: 'await-workloads',
+    ifUnready: mustFinish ? 'warns' : 'fails',
+    takenOut: 'this',
+    isRemoval: true,
+  } as const;
+  const acceptsStranded = ignoresCheck(intent, 'pod-placement') || ignoresCheck(intent, 'local-volumes');
+  return proceed([step(host, acceptsStranded ? { ...wait, acceptsStranded } : wait)]);
 }
 
 /** k3s rejects a new machine that has the name of an earlier one, until the stored node password is deleted. */

@@ -15,12 +15,12 @@ import { type PendingHost, sortByPriority } from './priorities.js';
 // A run proceeds in rounds, and observes the hosts again before each. Every host's next steps are planned separately.
 // This file selects those that run in the current round.
 //
-// Changes that involve a server, and the restarts of a rollout, form a queue, and only the host at its head proceeds.
+// Changes that involve a server or drain a node form a queue, and only the host at its head proceeds.
 // `priorities.ts` orders that queue. Other changes run concurrently. Broken agents are repaired once nothing else can
 // run.
 //
-// For example, a commit promotes n4, demotes n3 and removes the agent n9. n4 and n3 are queued, and n4 goes first,
-// because a promotion precedes a demotion. The removal of n9 runs alongside.
+// For example, a commit promotes n4, demotes n3 and removes the agent n9. n4 goes first, because a promotion
+// precedes a demotion, and n9 goes last. An agent that the same commit adds would be configured alongside.
 
 /** `pending` has each host that has something to do, with its next steps or their refusal. */
 export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSteps {
@@ -46,11 +46,12 @@ export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSte
 
 // --- Which hosts are queued
 
-/** A host for which this is false may change at the same time as others, such as an agent that is added or removed. */
+/** A host for which this is false may change at the same time as others, such as an agent that is added. */
 function mustRunSerially(facts: Facts, host: HostFacts): boolean {
   return (
     hasRestartToDoOrFinish(facts, host) ||
     host.needsMemberRemoval ||
+    (host.desiredRole === 'nobody' && host.isInService) ||
     needsEtcdMigration(facts, host) ||
     isServerEnteringService(host) ||
     isFormerServerStillChanging(host)

@@ -98,6 +98,7 @@ function listDetails(failures: readonly Failure[], shown: number, clusters: read
 
 function omitCoveredFindings(plan: ClusterPlan, hasFailed: boolean, logNote: Note | undefined): ClusterPlan {
   const covered = ['unfinished-migration'];
+  if (hasFailed && hasGoal(plan, 'upgrade')) covered.push('bad-release');
   if (plan.failedUpgrade || (hasFailed && hasGoal(plan, 'restart', 'upgrade'))) covered.push('maintenance-pending');
   return {
     ...plan,
@@ -141,8 +142,10 @@ function listChoices(report: RunReport, whole: ClusterPlan, invocation?: Invocat
 function describeWayBack(plan: ClusterPlan): string | null {
   if (plan.purpose.some((goal) => changesRoles(goal) && goal.kind !== 'rejoin'))
     return 'To give the change up, revert its commit.';
-  if (hasGoal(plan, 'upgrade') && !isStoppedByTaint(plan))
-    return `To give this release up, see ${manualLink('docs/trouble/upgrade-problems.md#go-back')}.`;
+  if (hasGoal(plan, 'upgrade') && !isStoppedByTaint(plan)) {
+    const steps = plan.notes.find(({ code }) => code === 'bad-release')?.message;
+    return steps ?? `To give this release up, see ${manualLink('docs/trouble/upgrade-problems.md#go-back')}.`;
+  }
   const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
   return abandon && hasGoal(plan, 'restart') ? `To give the restart up, run ${quoteCommands(abandon)}.` : null;
 }

@@ -32,7 +32,7 @@ import { describeNodesOutOfService } from './node-states.js';
 import { type FindingLines, joinSummary, type Summary } from './parts.js';
 import { describeDoubt } from './state-record.js';
 import { describeChangesDespiteRefusals } from './steps-despite-refusals.js';
-import { describeWork, isInterrupted } from './unfinished-run.js';
+import { describeWork, isInterrupted, isUnfinished } from './unfinished-run.js';
 
 /** The whole summary as lines, including the first refusal or warning. Nodes that need a repair come first. */
 export function listSummaryLines(report: RunReport, plan: ClusterPlan): readonly Line[] {
@@ -96,7 +96,9 @@ function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines)
   const situationLines = selectFindings(plan).situation;
   if (situationLines.length > 0) return withNextRestarts(summarizeSituation(report, plan, situationLines), plan);
   const summary = withNextRestarts(summarizeByGoal(report, plan, findings), plan);
-  const body = [...summary.body, ...describeDoubt(plan)];
+  const isComplete = !isUnfinished(report) && plan.refusals.length === 0;
+  const failure = isComplete ? plan.notes.flatMap((note) => note.failure ?? []).slice(-1) : [];
+  const body = [...failure, ...summary.body, ...describeDoubt(plan)];
   return { ...summary, body, despiteRefusals: summary.despiteRefusals ?? describeChangesDespiteRefusals(report, plan) };
 }
 

@@ -1,3 +1,4 @@
+import type { Damage } from '../pods/comparison.js';
 import type { Workloads } from '../pods/workloads.js';
 import type { LeftoverKeys } from '../purge-keys.js';
 import type { LeftoverVolumes } from '../volumes.js';
@@ -52,6 +53,8 @@ export interface StatusEvidence {
   readonly lock: Known<{ readonly holder: string | null; readonly isSwap: boolean; readonly expiresAt: number }>;
   /** Null while the API is down. */
   readonly workloads: Workloads | null;
+  /** Null unless an upgrade is unfinished. */
+  readonly damage?: Damage | null;
   /** The nodes of this run's own pods. The status is evaluated as for a runner outside the cluster. */
   readonly runsOn?: readonly string[];
   /** Milliseconds since 1970. */

@@ -9,6 +9,7 @@ import type { HostFacts } from '../host-facts.js';
 import { isDeferred } from '../lost-hosts/absence.js';
 import { isAmong, listReleases } from '../observed/last-applied-record.js';
 import { currentMaintenance, ownMaintenance, stateBeforeRestart } from '../restart/maintenance-progress.js';
+import { ignoresCheck } from '../restart/overridable-checks.js';
 
 // How far the nodes are from the declared k3s version, and whether an upgrade to it has gone wrong.
 //
@@ -171,19 +172,35 @@ export function continuesOnApply(facts: Facts): boolean {
   return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
 }
 
-/** Null unless this run keeps the record of a restart or an upgrade. */
-export function describeTurn(facts: Facts, host: HostFacts): Turn | null {
+/** The working nodes that run the release of an upgrade which has stopped, or has yet to reach another working node. */
+export function listSuspectHosts(facts: Facts): readonly HostFacts[] {
+  const working = facts.hosts.filter((host) => host.isInService);
+  const oldest = oldestOf(working.filter(runsOlderVersion).map((host) => host.nodeVersion));
+  const isUnfinished = (version: string): boolean =>
+    isHalted(facts, version) || isAmong(version, currentMaintenance(facts)?.target) || isOlderThan(oldest, version);
+  return working.filter((host) => !host.isCordonedByUs && (runsNewerVersion(host) || isUnfinished(host.nodeVersion)));
+}
+
+/** Undefined outside a restart or an upgrade. Without a `host`, it describes the end of the one that is on record. */
+export function describeTurn(facts: Facts, host?: HostFacts): Turn | undefined {
+  const { intent } = facts.state;
   const record = ownMaintenance(facts);
-  if (record === null) return null;
-  const [finished, pending] = [new Set(record.finished), new Set(record.target === null ? [] : record.pending)];
-  const listNodes = (test: (each: HostFacts) => boolean): readonly string[] =>
-    facts.hosts.filter(test).flatMap((each) => each.host.nodeName ?? []);
+  if (record === null && !host?.entry.isOutOfTurn) return undefined;
+  const [finished, pending] = [new Set(record?.finished), new Set(record?.target ? record.pending : [])];
+  const working = facts.hosts.filter((each) => each.isInService);
+  const listNodes = (hosts: readonly HostFacts[]): readonly string[] =>
+    hosts.flatMap((each) => each.host.nodeName ?? []);
   const isGivenUp = (each: HostFacts): boolean =>
     runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-  const isLater = (each: HostFacts): boolean => each !== host && pending.has(each.name) && each.isInService;
+  const before = (host && stateBeforeRestart(facts, host).version) ?? '';
+  const target = host ? targetVersionOf(host) : (listReleases(record?.target).at(-1) ?? '');
+  const isUpgrade = COMMANDS[intent.mode].upgrades && (!host || isOlderThan(before, target));
   return {
-    finished: listNodes(({ name }) => finished.has(name)),
-    unrepaired: listNodes((each) => isLater(each) && !each.isTakenOut && isGivenUp(each)),
-    hasNewRelease: isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion),
+    finished: listNodes(facts.hosts.filter(({ name }) => finished.has(name))),
+    unrepaired: listNodes(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
+    upgradedRole: host && isOlderThan(before, host.nodeVersion) ? host.host.role : null,
+    release: isUpgrade ? target : '',
+    releases: [...new Set(working.map((each) => each.nodeVersion))],
+    isOverridden: ignoresCheck(intent, 'workloads'),
   };
 }

@@ -11,13 +11,14 @@ import { makePlan } from '#core/plan/make-plan.js';
 import { asPlainApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
 import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import { type ClusterPlan, findUnconfirmedHosts } from '#core/plan/plan.js';
-import { badReleaseNotes, listSuspectHosts } from '#core/plan/restart/maintenance/bad-release.js';
+import { badReleaseNotes } from '#core/plan/restart/maintenance/bad-release.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
 import { type Assessment, type AssessOptions, assess, factsOf } from '../assess/assess.js';
 import { hasUncommittedEdit } from '../assess/base-commit.js';
 import type { Clients } from '../clients.js';
 import { findReplacements } from '../lost-hosts/replacements.js';
+import { readDamage } from '../observe/damage.js';
 import { readExitLines } from '../observe/exit-lines.js';
 
 type History = Pick<AssessOptions, 'repository' | 'fleets'>;
@@ -47,9 +48,7 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
 
   if (clients === undefined) return { ...plan, drift: rateDrift(facts, plan) };
 
-  const hasSuspects = listSuspectHosts(factsAtHead).length > 0 && facts.members.isApiUp;
-  const workloads = hasSuspects ? await clients.cluster.observeWorkloads(facts.members.apiServers) : null;
-  const badRelease = badReleaseNotes(factsAtHead, workloads);
+  const badRelease = badReleaseNotes(factsAtHead, await readDamage(factsAtHead, clients));
   if (badRelease.length > 0)
     plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
 

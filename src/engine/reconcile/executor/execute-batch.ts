@@ -9,7 +9,6 @@ import { endsK3s, isDisruptive, matchesAny, type StepSelector } from '#core/oper
 import { failed, type StepResult } from '#core/operations/step-result.js';
 import { workBefore } from '#core/plan/apply/pending-work.js';
 import type { PlannedStep } from '#core/plan/planned-step.js';
-import { anyServerName } from '#core/plan/restart/maintenance/beginning.js';
 import { simulateStep } from '#core/plan/simulate-run.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
@@ -123,12 +122,6 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
     if (!result.ok && run.observer.hasSlept && (await setAsideIfInterrupted(run, running))) break;
     if (!result.ok && (await hasAgentGoneOffline(run, step))) {
       run.steps.discard(running);
-      // That step may have waited for minutes, and the agent's own wait would have covered the finished nodes.
-      const server = anyServerName(run.view.facts());
-      const why = 'The pods on the finished nodes must still be ready.';
-      await executeStepsOfHost(run, batch, server, [
-        { action: 'await-workloads', ifUnready: 'fails', host: server, why },
-      ]);
       break;
     }
     run.steps.finish(running, result);

@@ -33,6 +33,7 @@ import { Scope } from '#core/preflight/scope.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import type { Assessment } from '../assess/assess.js';
 import type { ApplyOptions, ApplyResult } from './apply-options.js';
+import { closeBaseline } from './close-baseline.js';
 import { acquireLock, type ClusterRun, createRun, releaseLock } from './cluster-run.js';
 import { executeBatch } from './execute-batch.js';
 import {
@@ -207,6 +208,7 @@ async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise
   const failed = upgrade && hasReleaseFailed(view.start.facts, upgrade, outcome.failedHosts) ? upgrade : null;
   if (outcome.allowed.continues && outcome.ending !== 'finished') await recordHaltedUpgrade(run, failed);
   if (view.policy.describesNodes && outcome.ending !== 'finished') noteNodeStates(run);
+  if (outcome.ending === 'finished') await closeBaseline(run);
   await noteRemainingWork(run);
   return failed;
 }

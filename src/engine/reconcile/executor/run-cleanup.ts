@@ -4,6 +4,7 @@
 // For example, n4 was drained for a promotion, and its server fails to start. The rollback makes n4 an agent again.
 
 import type { Refusal } from '#core/operations/refusal.js';
+import type { Step } from '#core/operations/step.js';
 import { shouldRollBack } from '#core/plan/restart/maintenance/roll-back.js';
 import { hostsToRollBack, listNodesToUncordon } from '#core/plan/role-change/rollback.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
@@ -76,7 +77,10 @@ export async function uncordonAbandonedNodes(run: ClusterRun): Promise<void> {
   const isCancelled = options.signal.aborted;
   const abandoned = listNodesToUncordon(view.factsAfterSteps(), steps.started, isCancelled);
   await hostLimit(options).map(abandoned, async ({ name }) => {
-    const step = { action: 'uncordon', host: name, why: 'The run ends without finishing this node.' } as const;
+    let step: Step = { action: 'uncordon', host: name, why: 'The run ends without finishing this node.' };
+    // A removal has evicted workloads that have not recovered, so its next attempt has to wait for the same ones.
+    if (steps.started.findLast(({ host }) => host === name)?.action === 'await-workloads')
+      step = { ...step, precedesWait: true };
     const result = await executeStep(step, createStepContext(run, new Map()));
     steps.addCleanupStep(step, result);
     if (!result.ok) outcome.fail({ kind: 'step', step, reason: result.reason });

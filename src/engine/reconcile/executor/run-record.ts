@@ -4,7 +4,6 @@
 // For example, before a run stops k3s on n3, it adds its commit and n3 to the pending work. If it is killed, the next
 // run knows that it has to verify n3. If it finishes, it records its commit and clears that work.
 
-import type { Step } from '#core/operations/step.js';
 import type { StepResult } from '#core/operations/step-result.js';
 import { workAfterPartialRun, workAfterSuccess } from '#core/plan/apply/pending-work.js';
 import { isConverged } from '#core/plan/next-steps.js';
@@ -12,7 +11,7 @@ import { unguardedServers } from '#core/plan/plan.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import { storedWork } from '#core/state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '#core/state/observed/last-applied-record.js';
-import { currentMaintenance, ownMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { findFailedNode, formatHalted } from '#core/state/upgrade/progress.js';
 import { observe } from '../observe/observe-cluster.js';
 import { replaceRestoredRecord } from '../recovery/restored-record.js';
@@ -77,11 +76,7 @@ export async function recordHaltedUpgrade(run: ClusterRun, upgrade: NodeUpgrade 
   const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
   // While a node is in progress, the record itself shows the failure.
   const hasFinishedNodeFailed = record?.active === null && findFailedNode(facts) !== undefined;
-  // The pods of the finished nodes are also checked outside any node's turn, after a laptop has fallen asleep.
-  const isRecheck = ({ action, host }: Step): boolean => action === 'await-workloads' && host !== record?.active?.host;
-  const havePodsFailed =
-    ownMaintenance(facts) !== null && run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
-  const failedLater = hasFinishedNodeFailed || havePodsFailed ? (record?.target ?? null) : null;
+  const failedLater = hasFinishedNodeFailed ? (record?.target ?? null) : null;
   const failed = failedInRepair ?? failedLater;
   if (failed === null || !(await lock.verifyOrAbort()).ok) return;
   const haltedUpgrade = formatHalted(facts, failed);

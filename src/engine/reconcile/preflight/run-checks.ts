@@ -4,6 +4,7 @@
 import { forecastUpgrade } from '#core/plan/apply-and-upgrade.js';
 import { type ClusterPlan, withPreflight } from '#core/plan/plan.js';
 import { asUpgradeAfterApply } from '#core/plan/restart/maintenance/after-apply.js';
+import { checkRelease, spreadsRelease } from '#core/plan/restart/maintenance/bad-release.js';
 import { type CheckCode, type CheckResult, isBlocked, NOT_RUN, type Preflight } from '#core/preflight/check.js';
 import { checkClientEndpoints } from '#core/preflight/client-endpoints.js';
 import { checkEtcdAlarms, checkMembership, checkUpgradeController } from '#core/preflight/cluster.js';
@@ -25,6 +26,7 @@ import { type Assessment, planAssessed } from '../assess/assess.js';
 import type { Clients } from '../clients.js';
 import { checkJoinNames } from '../join-urls/certificate-names.js';
 import { checkNewJoinUrls } from '../join-urls/reachability.js';
+import { readDamage } from '../observe/damage.js';
 import { inspectStarts, probeHosts, readConfigs } from './probes.js';
 import { checkStorage } from './volumes.js';
 
@@ -61,7 +63,8 @@ export function isFullyBlocked({ preflight }: ClusterPlan): boolean {
 export async function runPreflight(scope: Scope, clients: Clients, { builds = false } = {}): Promise<Preflight> {
   // While the API is down, the plan only has steps that restore it.
   if (!scope.facts.members.isApiUp) return NOT_RUN;
-  const maintenanceResults = checkNodeOperation(scope);
+  const damage = spreadsRelease(scope.facts, scope.changing) ? await readDamage(scope.facts, clients) : null;
+  const maintenanceResults = [...checkNodeOperation(scope), ...checkRelease(scope.facts, scope.changing, damage)];
   // An upgrade that is blocked already stages no release, unless it goes on to repair the node that has failed.
   const isRefused = isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });
   const mayBuild = builds && (!isRefused || scope.hostsAllowedToRepair.length > 0);

@@ -7,9 +7,10 @@ import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { valueOr } from '#core/state/observed/known.js';
 import { listObjects } from '#core/state/pods/workloads.js';
-import { formatHalted, isOperatorsUpgrade } from '#core/state/upgrade/progress.js';
+import { describeTurn, formatHalted, isOperatorsUpgrade } from '#core/state/upgrade/progress.js';
 import { hostLimit } from '../clients.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
+import { failForWorkloads } from '../executor/unready-workloads.js';
 import { storeMaintenance } from './checkpoints.js';
 
 const DEADLINE_POLL_SECONDS = 5;
@@ -31,8 +32,23 @@ export function executeRunnerStep(
       return storeMaintenance(record, host, context, { haltedUpgrade, wayBack });
     }
     case 'end-maintenance':
-      return storeMaintenance(null, host, context, { haltedUpgrade: formatHalted(context.facts, step.halts) });
+      return endMaintenance(step.halts, host, context);
   }
+}
+
+/** Unless the run gives up, the workloads are compared once more. If they fall short, the record stays. */
+async function endMaintenance(
+  halts: string | null | undefined,
+  host: HostFacts,
+  context: StepContext,
+): Promise<StepResult> {
+  const { facts, clients } = context;
+  const turn = describeTurn(facts);
+  if (halts === undefined && turn !== undefined && !turn.isOverridden) {
+    const compared = await clients.cluster.awaitBaseline(facts.members.apiServers, turn);
+    if (!compared.ok) return failForWorkloads(compared, context);
+  }
+  return storeMaintenance(null, host, context, { haltedUpgrade: formatHalted(facts, halts) });
 }
 
 /** Waits until a restart or a command that an earlier run began can no longer be at work. */

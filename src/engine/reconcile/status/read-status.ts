@@ -14,6 +14,7 @@ import { isOnlyAgent } from '#core/status/purge-keys/leftover-keys.js';
 import type { ClusterStatus } from '#core/status/status-json.js';
 import type { Assessment } from '../assess/assess.js';
 import { type Clients, hostLimit } from '../clients.js';
+import { readDamage } from '../observe/damage.js';
 import { readExitLines } from '../observe/exit-lines.js';
 import { assessWithDatastores } from '../observe/leaderless.js';
 import { type CandidateChecks, startCandidateChecks } from './candidates.js';
@@ -45,17 +46,18 @@ export async function readHealth(
   // 2. Read the other evidence in parallel.
   const shared = withSharedQueries(clients, facts);
   const checks = checksCandidates ? startCandidateChecks(facts, shared) : null;
-  const [{ lock, now }, versions, keys, volumes, candidates, workloads, exitLines] = await Promise.all([
+  const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines] = await Promise.all([
     readLock(facts, clients),
     readVersionsWithoutNode(facts, clients),
     readLeftoverKeys(facts, clients),
     readLeftoverVolumes(facts, clients, checks),
     checks?.candidates,
     readWorkloads(facts, shared),
+    readDamage(facts, clients),
     readExitLines(facts, clients),
   ]);
   const databases = await inspectDatabases(facts, probed, clients);
-  const evidence = { ...databases, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
+  const evidence = { ...databases, versions, keys, volumes, workloads, damage, lock, now, runsOn: intent.runsOn };
 
   // 3. Evaluate. The advice for a dead server names the agent that could replace it.
   const replacements = candidates && chooseReplacements(facts, candidates);

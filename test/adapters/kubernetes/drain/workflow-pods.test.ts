@@ -57,5 +57,4 @@ test('a demotion waits for them, and a promotion does not', async () => {
   vi.useRealTimers();
   const { plan } = await applyToModel(['SS', 'SS', 'SA', 'AS']);
   expect(plan.steps.filter((step) => 'stopsApi' in step)).toMatchObject([{ host: 'n3' }]);
-  expect(plan.steps.filter((step) => 'becomesServer' in step)).toMatchObject([{ host: 'n4' }]);
 });

@@ -1,61 +1,95 @@
-// A release can leave every Node Ready and still break its pods. After an upgrade has stopped for that, a status and a
-// drift check report the release as long as a DaemonSet shows the damage.
+// A release can leave every Node Ready and still break pods. While its upgrade is unfinished, a status, a drift check
+// and the preflight of the next run compare the workloads with the baseline of that upgrade.
 //
-// For example, the DaemonSet of the network plugin fails on n2, the only node with v1.35.6. It was ready there before
-// the upgrade, so the release is the likely cause.
+// For example, only n2 has got v1.35.6, as a trial. A day later, the network plugin keeps crashing there. It worked
+// before the upgrade, so the release is the likely cause, and reaches no other node.
 
+import { withIgnoredChecks } from '#core/messages/option-names.js';
+import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Note } from '#core/operations/refusal.js';
-import { MANUAL } from '#core/operations/remedy.js';
+import { MANUAL, quoteCommands } from '#core/operations/remedy.js';
+import type { CheckResult } from '#core/preflight/check.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
-import { valueOr } from '#core/state/observed/known.js';
-import { workloadOf } from '#core/state/pods/finished-nodes.js';
-import { isActivePod, listObjects, type Workloads } from '#core/state/pods/workloads.js';
+import type { Damage } from '#core/state/pods/comparison.js';
+import { listObjects } from '#core/state/pods/workloads.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
-import { isHalted, runsNewerVersion, targetVersionOf } from '#core/state/upgrade/progress.js';
+import {
+  listSuspectHosts,
+  runsNewerVersion,
+  runsOlderVersion,
+  runsVersion,
+  targetVersionOf,
+} from '#core/state/upgrade/progress.js';
 import { listOf, namesOf } from '#core/text/lists.js';
 import { adviseGoingBack, describeWayBack } from './go-back-advice.js';
 
-/** The working nodes that run the release of a stopped upgrade. Without one, the pods need not be read. */
-export function listSuspectHosts(facts: Facts): readonly HostFacts[] {
-  return facts.hosts.filter((host) => host.isInService && !host.isCordonedByUs && isHalted(facts, host.nodeVersion));
+const UPGRADE = { kind: 'maintenance', mode: 'upgrade' } as const;
+
+interface BadRelease {
+  readonly release: string;
+  readonly hosts: readonly string[];
+  readonly cause: string;
+  /** A sentence. */
+  readonly wayBack: string;
+}
+
+export function findBadRelease(facts: Facts, damage: Damage | null): BadRelease | null {
+  if (damage === null || damage.shortfalls.length === 0) return null;
+  const suspects = listSuspectHosts(facts).filter((host) => runsVersion(host, damage.release ?? host.nodeVersion));
+  // A release may break only the agents, but a server may break a pod on any node.
+  const failing = new Set(damage.shortfalls.flatMap(({ nodes }) => nodes));
+  const affected = suspects.filter(({ host }) => failing.has(host.nodeName ?? ''));
+  const broken =
+    affected.find((host) => host.hasServer) ?? affected[0] ?? suspects.find((host) => host.hasServer) ?? suspects[0];
+  if (broken === undefined) return null;
+
+  const record = currentMaintenance(facts);
+  const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
+  const steps = runsNewerVersion(broken)
+    ? adviseGoingBack(facts, upgrade, targetVersionOf, '').text
+    : describeWayBack(facts, record, upgrade, broken);
+  const workloads = listObjects(damage.shortfalls.map(({ workload }) => workload));
+  return {
+    release: broken.nodeVersion,
+    hosts: namesOf(suspects),
+    cause: `k3s ${broken.nodeVersion} has probably broken ${workloads}, which worked before the upgrade of ${listOf(suspects)}.`,
+    wayBack: `To give this release up, ${steps}`,
+  };
+}
+
+/** The operator's two choices. After a revert, there is no upgrade left to continue. */
+function advise(facts: Facts, { wayBack, hosts }: BadRelease): string {
+  if (facts.hosts.some((host) => hosts.includes(host.name) && runsNewerVersion(host))) return wayBack;
+  const goOn = quoteCommands({ ...UPGRADE, ignorePreflight: withIgnoredChecks('workloads') });
+  return `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`;
 }
 
 /** At most one note. It replaces the one on the unfinished upgrade, which would first advise to wait. */
-export function badReleaseNotes(facts: Facts, workloads: Workloads | null): readonly Note[] {
-  // A release may break only the agents.
-  const groups = Map.groupBy(listSuspectHosts(facts), (host) => `${host.nodeVersion} ${host.hasServer}`);
-  for (const hosts of groups.values()) {
-    const [host, broken] = [hosts[0], workloads === null ? [] : listBrokenDaemonSets(hosts, workloads)];
-    if (host === undefined || broken.length === 0) continue;
-    const record = currentMaintenance(facts);
-    const upgrade = { kind: 'maintenance', mode: 'upgrade', ...(record?.host && { host: record.host }) } as const;
-    const wayBack = hosts.some(runsNewerVersion)
-      ? adviseGoingBack(facts, upgrade, targetVersionOf, '').text
-      : describeWayBack(facts, record, upgrade, host);
-    const cause = `k3s ${host.nodeVersion} has probably broken ${listObjects(broken)}, which has no ready pod on ${listOf(hosts)}.`;
-    return [
-      {
-        code: 'bad-release',
-        message: `${cause} To give this release up, ${wayBack}`,
-        hosts: namesOf(hosts),
-        remedy: MANUAL,
-      },
-    ];
-  }
-  return [];
+export function badReleaseNotes(facts: Facts, damage: Damage | null): readonly Note[] {
+  const found = findBadRelease(facts, damage);
+  if (found === null) return [];
+  return [
+    { code: 'bad-release', message: `${found.cause} ${advise(facts, found)}`, hosts: found.hosts, remedy: MANUAL },
+  ];
 }
 
-/** The DaemonSets that fail on each of `hosts` on which they have a pod, although they are known to have worked. */
-function listBrokenDaemonSets(hosts: readonly HostFacts[], { pods, nodes }: Workloads): readonly string[] {
-  const names = new Set(hosts.map(({ host }) => host.nodeName));
-  const awaited = valueOr(nodes, []).flatMap((node) => node.awaited?.map(workloadOf) ?? []);
-  const daemons = valueOr(pods, []).filter((pod) => pod.controller?.kind === 'DaemonSet' && isActivePod(pod));
-  const sets = Map.groupBy(daemons, ({ namespace, controller }) => `DaemonSet ${namespace}/${controller?.name}`);
-  return [...sets].flatMap(([key, all]) => {
-    const own = all.filter(({ node }) => names.has(node));
-    // An abandoned upgrade leaves no baseline. The pods on the other nodes then show that the DaemonSet can work.
-    const hasWorked = awaited.length > 0 ? awaited.includes(key) : all.some(({ ready }) => ready);
-    return hasWorked && own.length > 0 && !own.some(({ ready }) => ready) ? key : [];
-  });
+/** Whether the run would install a release on further nodes. If a node has just got it, that node's own wait decides. */
+export function spreadsRelease(facts: Facts, changing: readonly HostFacts[]): boolean {
+  const active = facts.host(currentMaintenance(facts)?.active?.host ?? '');
+  if (active && !(active.isInService && runsOlderVersion(active))) return false;
+  return COMMANDS[facts.state.intent.mode].upgrades && changing.some(runsOlderVersion);
+}
+
+export function checkRelease(
+  facts: Facts,
+  changing: readonly HostFacts[],
+  damage: Damage | null,
+): readonly CheckResult[] {
+  const found = findBadRelease(facts, damage);
+  if (found === null || !changing.some((host) => targetVersionOf(host) === found.release)) return [];
+  const { cause: evidence } = found;
+  return [
+    { code: 'workloads', status: 'failure', hosts: [], evidence, fix: advise(facts, found), namesOverride: true },
+  ];
 }

@@ -396,6 +396,7 @@ const CHECKS = {
     'upgrade-running': { title: 'Upgrade in progress', level: 'blocking' },
     'upgrade-path': { title: 'Upgrade path', level: 'blocking' },
     'known-issues': { title: 'Known issues of the release', level: 'blocking' },
+    workloads: { title: 'Workloads on the new release', level: 'blocking' },
     'api-outage': { title: 'API availability', level: 'blocking' },
     command: { title: 'Command', level: 'blocking' },
     'runner-selector': { title: 'Runner selector', level: 'blocking' },
@@ -684,7 +685,7 @@ function hostSource() {
 /* harmony export */   Q: () => (/* binding */ RESTART_CHECKS),
 /* harmony export */   Y: () => (/* binding */ ignoresCheck)
 /* harmony export */ });
-const RESTART_CHECKS = ['cordoned-server', 'node-address', 'workloads'];
+const RESTART_CHECKS = ['cordoned-server', 'node-address'];
 function ignoresCheck({ ignorePreflight }, check) {
     return ignorePreflight?.includes(check) === true;
 }

@@ -3122,7 +3122,7 @@ async function poll(seconds, options, check, pause = () => POLL_SECONDS) {
     if (signal.aborted)
         return (0,_core_operations_step_result_js__WEBPACK_IMPORTED_MODULE_2__/* .failed */ .g)('The run was cancelled while waiting.');
     const reason = `${result.reason}. The step timed out after ${seconds} seconds (${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('step-timeout')}).`;
-    return { ok: false, reason, hasTimedOut: true };
+    return { ...result, reason, hasTimedOut: true };
 }
 function formatMinutes(seconds) {
     return `${Math.floor(seconds / 60)} min`;
@@ -16857,7 +16857,7 @@ const isDisruptive = where('disrupts', 'pods', 'service', 'member', 'node');
 const displacesPods = where('disrupts', 'pods', 'service', 'node');
 const endsK3s = where('disrupts', 'service', 'member');
 function interruptsJobs(step) {
-    return where('disrupts', 'pods', 'service', 'member')(step) && !(0,_step_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsIdleService */ .B)(step);
+    return where('disrupts', 'pods', 'service', 'member')(step) && !(0,_step_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsIdleService */ .B3)(step);
 }
 const changesRole = where('membership', 'prepares', 'removes', 'discards');
 const showsRoleChange = where('membership', 'prepares', 'joins', 'removes');
@@ -16898,7 +16898,7 @@ function matchesAny(step, selectors) {
     return selectors.some((each) => (typeof each === 'string' ? each === step.action : each(step)));
 }
 function listHostsOfSelectedSteps(steps, selectors) {
-    const selected = steps.filter((step) => matchesAny(step, selectors) && !(0,_step_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsIdleService */ .B)(step));
+    const selected = steps.filter((step) => matchesAny(step, selectors) && !(0,_step_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsIdleService */ .B3)(step));
     return [...new Set(selected.map(({ host }) => host))];
 }
 
@@ -16926,10 +16926,19 @@ function failed(reason) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ stopsIdleService),
-/* harmony export */   r: () => (/* binding */ DRAIN_CHECKS)
+/* harmony export */   B3: () => (/* binding */ stopsIdleService),
+/* harmony export */   CS: () => (/* binding */ NO_TURN),
+/* harmony export */   rm: () => (/* binding */ DRAIN_CHECKS)
 /* harmony export */ });
 const DRAIN_CHECKS = ['disruption-budgets', 'bare-pods', 'jobs', 'local-volumes', 'cluster-dns'];
+const NO_TURN = {
+    finished: [],
+    unrepaired: [],
+    upgradedRole: null,
+    release: '',
+    releases: [],
+    isOverridden: false,
+};
 function stopsIdleService(step) {
     return step.action === 'stop-service' && step.isIdle === true;
 }
@@ -17123,402 +17132,6 @@ function isPlainAgent(host) {
 
 /***/ }),
 
-/***/ 56279:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  _$: () => (/* binding */ planApply),
-  nv: () => (/* binding */ planDrift),
-  jo: () => (/* binding */ planRejoin),
-  II: () => (/* binding */ planRollback)
-});
-
-// EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
-var end_state = __webpack_require__(70205);
-// EXTERNAL MODULE: ./lib/core/state/certificates/foreign-ca.js
-var foreign_ca = __webpack_require__(93891);
-// EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
-var state_facts = __webpack_require__(82032);
-// EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
-var absence = __webpack_require__(8345);
-// EXTERNAL MODULE: ./lib/core/plan/etcd/member-removal.js
-var member_removal = __webpack_require__(94047);
-// EXTERNAL MODULE: ./lib/core/plan/etcd/restore-quorum.js
-var restore_quorum = __webpack_require__(19444);
-// EXTERNAL MODULE: ./lib/core/plan/etcd/sqlite-migration.js
-var sqlite_migration = __webpack_require__(22917);
-// EXTERNAL MODULE: ./lib/core/plan/host-plan.js
-var host_plan = __webpack_require__(72625);
-// EXTERNAL MODULE: ./lib/core/plan/recovery/files.js
-var files = __webpack_require__(53032);
-// EXTERNAL MODULE: ./lib/core/plan/recovery/old-servers.js
-var old_servers = __webpack_require__(84171);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/repair.js
-var maintenance_repair = __webpack_require__(5118);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
-var unfinished = __webpack_require__(63518);
-// EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
-var rules_blockers = __webpack_require__(80596);
-// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
-var host_blockers = __webpack_require__(15977);
-// EXTERNAL MODULE: ./lib/core/diagnosis/host/installation.js
-var installation = __webpack_require__(83966);
-;// CONCATENATED MODULE: ./lib/core/plan/apply/fence-before-installation.js
-
-
-function planFencesBeforeInstallation(facts) {
-    if (!facts.members.isApiUp)
-        return [];
-    const steps = [];
-    for (const host of facts.hosts) {
-        if (!(0,installation/* needsGuardsBeforeInstallation */.JD)(facts, host) || !(0,installation/* canFenceBeforeInstallation */.rR)(host))
-            continue;
-        const isServer = host.desiredRole === 'server';
-        const role = isServer ? 'nobody' : 'agent';
-        const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;
-        if (!host.current?.hasGuards)
-            steps.push((0,host_plan/* step */.PM)(host, { action: 'install-guards' }, why));
-        if (host.current?.roleFile !== role)
-            steps.push((0,host_plan/* step */.PM)(host, { action: 'write-role', role }, why));
-    }
-    return steps;
-}
-
-// EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
-var file_updates = __webpack_require__(70231);
-// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 7 modules
-var host_steps = __webpack_require__(8167);
-// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
-var step_properties = __webpack_require__(55538);
-// EXTERNAL MODULE: ./lib/core/state/lost-hosts/dead-voters.js
-var dead_voters = __webpack_require__(37444);
-// EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
-var node_restart = __webpack_require__(23605);
-// EXTERNAL MODULE: ./lib/core/plan/apply/agent-repairs.js
-var agent_repairs = __webpack_require__(82330);
-;// CONCATENATED MODULE: ./lib/core/plan/apply/priorities.js
-
-
-const PRIORITIES = [
-    'quorum',
-    'learner',
-    'blocks-joins',
-    'joining',
-    'drained-replacement',
-    'taken-out',
-    'interrupted',
-    'interrupted-drain',
-    'promotion',
-    'demotion',
-    'other',
-    'refused-rollout',
-    'server-rollout',
-    'agent-rollout',
-];
-function sortByPriority(facts, pending) {
-    const rank = (each) => PRIORITIES.indexOf(classify(facts, each));
-    return pending.toSorted((a, b) => rank(a) - rank(b));
-}
-function classify(facts, pending) {
-    const { host } = pending;
-    return (classifyEtcdWork(facts, host) ??
-        classifyReplacement(facts, host) ??
-        classifyInterruptedWork(facts, pending) ??
-        classifyNewWork(host));
-}
-function classifyEtcdWork(facts, host) {
-    const isDeclaredServer = host.desiredRole === 'server';
-    if (host.isStoppedVoter || (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host))
-        return 'quorum';
-    if (isDeclaredServer && host.isLearner)
-        return 'learner';
-    if (blocksJoins(host))
-        return 'blocks-joins';
-    if (isDeclaredServer && host.isUp('server') && !host.isMember)
-        return 'joining';
-    return null;
-}
-function blocksJoins(host) {
-    const isUnhealthyAndLeaving = host.needsMemberRemoval && !host.isHealthyVoter;
-    const isUnhealthyBesideAgent = host.member === 'voter' && !host.isHealthyVoter && host.isUp('agent');
-    const isUnwantedServer = host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none';
-    return isUnhealthyAndLeaving || isUnhealthyBesideAgent || isUnwantedServer;
-}
-function classifyReplacement(facts, host) {
-    const wasDrainedByThisRun = host.did('drain', 'uncordon');
-    if (host.needsJoin && host.runningRole === 'agent' && wasDrainedByThisRun)
-        return 'drained-replacement';
-    if (!host.needsMemberRemoval)
-        return null;
-    const awaitsReplacement = !host.node?.removalRequested && facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
-    if (awaitsReplacement)
-        return 'demotion';
-    return host.isTakenOut ? 'taken-out' : null;
-}
-function classifyInterruptedWork(facts, { host, next }) {
-    const isOutOfService = host.isCordonedByUs || host.hasFenceFile || (0,node_restart/* awaitsWorkloads */.EX)(facts, host);
-    if (!isOutOfService && !host.isUnverified)
-        return null;
-    if (host.pendingActivation !== null && next.refused !== null)
-        return 'refused-rollout';
-    const drainsNext = next.steps.some(({ action }) => action === 'drain');
-    if (!drainsNext)
-        return 'interrupted';
-    return isOutOfService ? 'interrupted-drain' : null;
-}
-function classifyNewWork(host) {
-    if (host.desiredRole === 'server' && !host.isMember)
-        return 'promotion';
-    if (host.needsMemberRemoval)
-        return 'demotion';
-    if (host.pendingActivation === null)
-        return 'other';
-    return host.desiredRole === 'server' ? 'server-rollout' : 'agent-rollout';
-}
-
-;// CONCATENATED MODULE: ./lib/core/plan/apply/schedule.js
-
-
-
-
-
-
-
-
-
-function schedule(facts, pending) {
-    const needsAgentRepair = ({ host }) => (0,agent_repairs/* findAgentRepairReason */.k)(facts, host) !== null;
-    const changes = pending.filter((each) => !needsAgentRepair(each));
-    const serial = changes.filter(({ host }) => mustRunSerially(facts, host));
-    const queue = sortByPriority(facts, serial);
-    const [head] = queue;
-    const joinPauses = planJoinPauses(facts, head?.host);
-    if (joinPauses.length > 0)
-        return combinePlans(facts, joinPauses);
-    const selected = changes
-        .filter((each) => each === head || !queue.includes(each))
-        .map((each) => drainReplacementFirst(facts, each, queue) ?? each);
-    const next = combinePlans(facts, selected);
-    if (next.steps.length > 0)
-        return next;
-    const repairs = scheduleRepairs(facts, pending.filter(needsAgentRepair));
-    return { steps: repairs.steps, refused: [...next.refused, ...repairs.refused] };
-}
-function mustRunSerially(facts, host) {
-    return (hasRestartToDoOrFinish(facts, host) ||
-        host.needsMemberRemoval ||
-        (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host) ||
-        isServerEnteringService(host) ||
-        isFormerServerStillChanging(host));
-}
-function hasRestartToDoOrFinish(facts, host) {
-    const awaitsRollout = host.pendingActivation !== null;
-    const isRestarting = host.node?.beforeRestart !== undefined;
-    return (0,node_restart/* awaitsWorkloads */.EX)(facts, host) || awaitsRollout || isRestarting;
-}
-function isServerEnteringService(host) {
-    if (host.desiredRole !== 'server')
-        return false;
-    const works = host.isUp('server') && host.isHealthyVoter;
-    return !works || host.isCordonedByUs;
-}
-function isFormerServerStillChanging(host) {
-    if (host.desiredRole === 'server')
-        return false;
-    if (host.isUp('server'))
-        return true;
-    const isDeclaredAgent = host.desiredRole === 'agent';
-    const runsAsDeclaredAgent = isDeclaredAgent && host.isUp('agent');
-    if (runsAsDeclaredAgent)
-        return false;
-    const hasDatastoreToSetAside = host.hasServerData && host.isFenceEnforced;
-    const hasAgentToStart = isDeclaredAgent && host.hasFenceFile && host.isCordonedByUs;
-    return hasDatastoreToSetAside || hasAgentToStart;
-}
-function planJoinPauses(facts, head) {
-    const removesUnhealthyMember = head?.needsMemberRemoval && !head.isHealthyVoter;
-    if (!removesUnhealthyMember)
-        return [];
-    const isRollback = facts.state.intent.rollsBack !== undefined;
-    if (isRollback)
-        return [];
-    return listServersTryingToJoin(facts).map((host) => ({ host, next: (0,host_plan/* proceed */.rj)((0,member_removal/* planJoinPause */.WC)(facts, host)) }));
-}
-function listServersTryingToJoin(facts) {
-    const hasMemberOfUnknownHost = !facts.members.areAllMatched;
-    return facts.hosts.filter((host) => {
-        const isUnlistedServer = host.isUp('server') && host.member === 'none';
-        const isFullyObserved = host.unknownState === null;
-        if (!isUnlistedServer || !isFullyObserved)
-            return false;
-        if (hasMemberOfUnknownHost && host.hasServerData)
-            return false;
-        return (0,host_blockers/* accessBlocker */.fo)(facts, host) === null && (0,host_blockers/* identityBlocker */.l9)(facts, host) === null;
-    });
-}
-function drainReplacementFirst(facts, selected, queue) {
-    if (selected.next.refused !== null)
-        return null;
-    const candidates = (0,dead_voters/* listPendingReplacements */.Jk)(facts, selected.host).filter(({ runningRole }) => runningRole === 'agent');
-    const replacement = queue.find(({ host }) => candidates.includes(host))?.host;
-    if (replacement === undefined || replacement.isDrained)
-        return null;
-    return { host: replacement, next: (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(replacement, replacement.drainAction)]) };
-}
-function scheduleRepairs(facts, repairs) {
-    const firstInService = repairs.find(({ host }) => host.isInService);
-    const selected = repairs.filter((each) => each === firstInService || !each.host.isInService);
-    return combinePlans(facts, selected);
-}
-function combinePlans(facts, selected) {
-    const steps = [];
-    const refused = [];
-    for (const { host, next } of selected) {
-        const refusal = next.refused ?? checkDisruption(facts, host, next.steps);
-        if (refusal === null)
-            steps.push(...next.steps);
-        else
-            refused.push(refusal);
-    }
-    const snapshot = steps.find(({ action }) => action === 'snapshot');
-    return { steps: snapshot === undefined ? steps : [snapshot], refused };
-}
-function checkDisruption(facts, host, steps) {
-    const beginsVoterRemoval = host.isHealthyVoter && steps.some(isFence);
-    const isDisruptive = beginsVoterRemoval || steps.some(step_properties/* interruptsJobs */.By);
-    return isDisruptive ? (0,host_blockers/* disruptionBlocker */.C9)(facts, host) : null;
-}
-function isFence(each) {
-    return each.action === 'write-role' && each.role === 'nobody';
-}
-
-;// CONCATENATED MODULE: ./lib/core/plan/apply/apply-and-rejoin.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function planApply(facts, hosts) {
-    const first = planWholeCluster(facts);
-    if (first !== null)
-        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, first) ?? first;
-    const repair = (0,maintenance_repair/* planRepairOfFailedNode */.dr)(facts);
-    if (repair !== null)
-        return repair;
-    const leftDown = (0,absence/* listServersLeftDown */.AW)(facts);
-    if (leftDown.length === 0)
-        return conclude(facts, hosts, planHosts(facts, hosts), hosts);
-    const intent = { ...facts.state.intent, rollout: 'none' };
-    const withoutRollout = new state_facts/* Facts */.A({ ...facts.state, intent }, facts.rules);
-    const others = hosts
-        .filter((host) => !leftDown.includes(host))
-        .flatMap(({ name }) => withoutRollout.host(name) ?? []);
-    return conclude(withoutRollout, others, planHosts(withoutRollout, others), others);
-}
-function planRejoin(facts, hosts, target) {
-    const first = planWholeCluster(facts);
-    if (first !== null)
-        return first;
-    const premature = (0,unfinished/* checkRejoinAfterUpgrade */.ik)(facts, facts.host(target ?? ''));
-    if (premature.length > 0)
-        return (0,host_plan/* stop */.ds)(premature);
-    const isMisledAgent = (host) => host.desiredRole === 'agent' && host.runningRole === 'agent' && ((0,foreign_ca/* trustsForeignCa */.O)(facts, host) || host.wasStarted);
-    const isTargeted = (host) => host.name === target || isMisledAgent(host);
-    const isVerifiedVoter = (host) => host.member === 'voter' && !(host.needsMemberRemoval && host.isHealthyVoter);
-    const verified = hosts.filter((host) => isTargeted(host) || isVerifiedVoter(host));
-    return conclude(facts, hosts, planHosts(facts, hosts, isTargeted), verified);
-}
-function planRollback(facts, hosts, names) {
-    return planBlocked(facts) ?? planHosts(facts, hosts, ({ name }) => names.includes(name));
-}
-function planDrift(facts, hosts) {
-    const first = planWholeCluster(facts);
-    if (first !== null)
-        return first;
-    const next = planHosts(facts, hosts);
-    if (next.steps.length > 0 || !facts.state.observed.isLive)
-        return next;
-    const refusedHosts = new Set(next.refused.flatMap((refusal) => refusal.hosts));
-    const others = hosts.filter(({ name }) => !refusedHosts.has(name));
-    return (0,host_plan/* stop */.ds)([...next.refused, ...(0,end_state/* checkEndState */.$j)(facts, others)]);
-}
-function planWholeCluster(facts) {
-    const shutdown = (0,old_servers/* planSuperseded */.a)(facts);
-    if (shutdown.length > 0)
-        return (0,host_plan/* runSteps */.rl)(shutdown);
-    const blocked = planBlocked(facts);
-    if (blocked !== null)
-        return blocked;
-    const fences = planFencesBeforeInstallation(facts);
-    return fences.length > 0 ? (0,host_plan/* runSteps */.rl)(fences) : null;
-}
-const OUTAGE_CODES = ['no-majority', 'unreachable', 'obstacle'];
-function planBlocked(facts) {
-    const blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
-    if (blockers.length > 0) {
-        const isOutage = blockers.every(({ code }) => OUTAGE_CODES.includes(code));
-        return { steps: isOutage ? (0,restore_quorum/* restoreQuorum */.s)(facts) : [], refused: blockers };
-    }
-    return facts.members.isApiUp ? null : (0,host_plan/* stop */.ds)((0,rules_blockers/* checkClusterExists */.xf)(facts));
-}
-function conclude(facts, hosts, next, verified) {
-    if (next.steps.length > 0 || !facts.state.observed.isLive)
-        return next;
-    if (next.refused.length === 0)
-        return (0,host_plan/* stop */.ds)((0,end_state/* checkEndState */.$j)(facts, verified));
-    const unblocked = hosts.filter((host) => (0,host_blockers/* hostBlocker */.vy)(facts, host) === null);
-    return { steps: unblocked.flatMap(member_removal/* planUnfencing */.N4), refused: next.refused };
-}
-function planHosts(facts, contacted, isTargeted = (_) => true) {
-    const hosts = contacted.filter((host) => !(0,absence/* isDeferred */.uF)(facts, host));
-    const targeted = hosts.filter(isTargeted);
-    const blockers = new Map();
-    for (const host of targeted) {
-        const blocker = (0,host_blockers/* hostBlocker */.vy)(facts, host);
-        if (blocker !== null)
-            blockers.set(host.name, blocker);
-    }
-    const canChange = (host) => host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval;
-    const isBlocked = (host) => isTargeted(host) ? blockers.has(host.name) : (0,host_blockers/* accessBlocker */.fo)(facts, host) !== null;
-    const unblocked = hosts.filter((host) => !isBlocked(host) && canChange(host));
-    const files = planAllFileUpdates(facts, unblocked, targeted);
-    if (files.length > 0)
-        return { steps: files, refused: [...blockers.values()] };
-    const canPromote = unblocked.some((host) => host.desiredRole === 'server' && !host.isOnSqlite);
-    const pending = unblocked
-        .filter((host) => isTargeted(host) && (canPromote || !(0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host)))
-        .map((host) => ({ host, next: (0,host_steps/* planHost */.A)(facts, host) }))
-        .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
-    const { steps, refused } = schedule(facts, pending);
-    return { steps, refused: [...blockers.values(), ...refused] };
-}
-function planAllFileUpdates(facts, hosts, targeted) {
-    if (facts.state.intent.rollsBack === undefined) {
-        return hosts.flatMap((host) => [...(0,file_updates/* planFileUpdates */.Y)(facts, host), ...(0,files/* planRecoveryFiles */.Ux)(facts, host)]);
-    }
-    const dependents = targeted.filter((host) => host.isMember).flatMap((host) => facts.joinUrls.joiningThrough(host));
-    const needed = [...targeted, ...dependents];
-    return hosts.filter((host) => needed.includes(host)).flatMap((host) => (0,file_updates/* planFileUpdates */.Y)(facts, host));
-}
-
-
-/***/ }),
-
 /***/ 91221:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -17659,6 +17272,8 @@ __webpack_require__.d(__webpack_exports__, {
   A: () => (/* binding */ planHost)
 });
 
+// EXTERNAL MODULE: ./lib/core/state/restart/overridable-checks.js
+var overridable_checks = __webpack_require__(53412);
 // EXTERNAL MODULE: ./lib/core/plan/etcd/member-removal.js
 var member_removal = __webpack_require__(94047);
 // EXTERNAL MODULE: ./lib/core/plan/etcd/sqlite-migration.js
@@ -18175,6 +17790,7 @@ function planTlsSans({ hosts, state }, host) {
 
 
 
+
 function planHost(facts, host) {
     const next = planNextPart(facts, host);
     if (next.refused !== null && facts.members.servesForeignCluster(host.name)) {
@@ -18183,6 +17799,8 @@ function planHost(facts, host) {
     return next;
 }
 function planNextPart(facts, host) {
+    if (host.desiredRole === 'nobody' && host.did('drain', 'await-workloads'))
+        return planWaitBeforeRemoval(facts, host);
     if (host.needsMemberRemoval)
         return (0,member_removal/* planMemberRemoval */.I$)(facts, host);
     if (host.hasStaleNodePassword)
@@ -18195,6 +17813,17 @@ function planNextPart(facts, host) {
     if (premature !== null)
         return (0,host_plan/* refuseHost */.p1)(premature);
     return planRoleChange(facts, host);
+}
+function planWaitBeforeRemoval({ state: { intent } }, host) {
+    const mustFinish = host.hasServer || intent.rollsBack !== undefined || (0,overridable_checks/* ignoresCheck */.Y)(intent, 'workloads');
+    const wait = {
+        action: 'await-workloads',
+        ifUnready: mustFinish ? 'warns' : 'fails',
+        takenOut: 'this',
+        isRemoval: true,
+    };
+    const acceptsStranded = (0,overridable_checks/* ignoresCheck */.Y)(intent, 'pod-placement') || (0,overridable_checks/* ignoresCheck */.Y)(intent, 'local-volumes');
+    return (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(host, acceptsStranded ? { ...wait, acceptsStranded } : wait)]);
 }
 function planPasswordReset(host) {
     const why = 'The cluster has the node password of the machine that this one replaces.';
@@ -18227,11 +17856,11 @@ function runsOnlyDeclaredRole(host) {
 /* harmony export */   fc: () => (/* binding */ workBefore)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70205);
-/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79098);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32541);
-/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53208);
+/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79098);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55538);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32541);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
 
 
 
@@ -18239,20 +17868,20 @@ function runsOnlyDeclaredRole(host) {
 
 
 function workBefore(facts, steps) {
-    const stored = (0,_core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_3__/* .storedWork */ .RD)(facts);
+    const stored = (0,_core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts);
     const { head } = facts.state.intent;
     const newCommit = head === facts.members.record?.commit ? null : head;
-    const hostsWith = (...tests) => steps.filter((step) => tests.some((test) => test(step)) && !(0,_core_operations_step_js__WEBPACK_IMPORTED_MODULE_5__/* .stopsIdleService */ .B)(step)).map(({ host }) => host);
-    const changesRole = hostsWith(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .startsOrStopsService */ .Js, _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .joinsOrLeaves */ .X6).length > 0;
+    const hostsWith = (...tests) => steps.filter((step) => tests.some((test) => test(step)) && !(0,_core_operations_step_js__WEBPACK_IMPORTED_MODULE_1__/* .stopsIdleService */ .B3)(step)).map(({ host }) => host);
+    const changesRole = hostsWith(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .startsOrStopsService */ .Js, _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .joinsOrLeaves */ .X6).length > 0;
     return {
         ...stored,
         commits: newCommit === null ? stored.commits : [...new Set([...stored.commits, newCommit])],
         latest: changesRole ? newCommit : stored.latest,
-        unverified: [...new Set([...stored.unverified, ...hostsWith(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .startsService */ .xv, _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .stopsService */ .Zm)])],
+        unverified: [...new Set([...stored.unverified, ...hostsWith(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .startsService */ .xv, _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .stopsService */ .Zm)])],
     };
 }
 function workAfterPartialRun(facts, failed) {
-    const stored = (0,_core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_3__/* .storedWork */ .RD)(facts);
+    const stored = (0,_core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts);
     const isVerified = (name) => {
         const host = facts.host(name);
         if (host === undefined || failed.includes(name))
@@ -18263,13 +17892,13 @@ function workAfterPartialRun(facts, failed) {
 }
 function workAfterSuccess(facts, baseCommit) {
     const { hosts, state } = facts;
-    const deferred = hosts.filter((host) => (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host) && (0,_core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_3__/* .hasDeferredWork */ .zd)(facts, host));
+    const deferred = hosts.filter((host) => (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host) && (0,_core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .hasDeferredWork */ .zd)(facts, host));
     const removed = hosts.flatMap(({ name, entry, observation }) => {
         const commit = entry.listedAt ?? baseCommit;
         const isUnreached = entry.leaving && observation?.kind === 'unreachable' && !state.intent.forceUnreachable;
         return isUnreached && commit !== null && entry.addressTakenBy === undefined ? [{ host: name, commit }] : [];
     });
-    return { ..._core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_PENDING_WORK */ .MU, deferred: deferred.map(({ name }) => name), removed };
+    return { ..._core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_PENDING_WORK */ .MU, deferred: deferred.map(({ name }) => name), removed };
 }
 
 
@@ -19339,8 +18968,8 @@ function assumeServiceState(role, runningRole, declaredRole) {
 var plan_next_apply = __webpack_require__(92278);
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/possible-restarts.js
 var possible_restarts = __webpack_require__(81042);
-// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
-var next_steps = __webpack_require__(46284);
+// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 12 modules
+var next_steps = __webpack_require__(83021);
 // EXTERNAL MODULE: ./lib/core/plan/notes/former-servers.js
 var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/core/plan/notes/join-urls.js
@@ -20462,7 +20091,7 @@ function mayBeUpgraded(facts, host, mayRepair) {
 
 /***/ }),
 
-/***/ 46284:
+/***/ 83021:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -20480,24 +20109,574 @@ var desired = __webpack_require__(6811);
 var state_facts = __webpack_require__(82032);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
-// EXTERNAL MODULE: ./lib/core/plan/apply/apply-and-rejoin.js + 3 modules
-var apply_and_rejoin = __webpack_require__(56279);
-// EXTERNAL MODULE: ./lib/core/plan/apply/turn-off.js
-var turn_off = __webpack_require__(10301);
 // EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
 var end_state = __webpack_require__(70205);
-// EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
-var maintenance_progress = __webpack_require__(22872);
+// EXTERNAL MODULE: ./lib/core/state/certificates/foreign-ca.js
+var foreign_ca = __webpack_require__(93891);
+// EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
+var absence = __webpack_require__(8345);
+// EXTERNAL MODULE: ./lib/core/plan/etcd/member-removal.js
+var member_removal = __webpack_require__(94047);
+// EXTERNAL MODULE: ./lib/core/plan/etcd/restore-quorum.js
+var restore_quorum = __webpack_require__(19444);
+// EXTERNAL MODULE: ./lib/core/plan/etcd/sqlite-migration.js
+var sqlite_migration = __webpack_require__(22917);
 // EXTERNAL MODULE: ./lib/core/plan/host-plan.js
 var host_plan = __webpack_require__(72625);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/checks.js
-var checks = __webpack_require__(19538);
+// EXTERNAL MODULE: ./lib/core/plan/recovery/files.js
+var files = __webpack_require__(53032);
+// EXTERNAL MODULE: ./lib/core/plan/recovery/old-servers.js
+var old_servers = __webpack_require__(84171);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/repair.js
+var maintenance_repair = __webpack_require__(5118);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
 var maintenance_unfinished = __webpack_require__(63518);
+// EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
+var rules_blockers = __webpack_require__(80596);
+// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
+var host_blockers = __webpack_require__(15977);
+// EXTERNAL MODULE: ./lib/core/diagnosis/host/installation.js
+var installation = __webpack_require__(83966);
+;// CONCATENATED MODULE: ./lib/core/plan/apply/fence-before-installation.js
+
+
+function planFencesBeforeInstallation(facts) {
+    if (!facts.members.isApiUp)
+        return [];
+    const steps = [];
+    for (const host of facts.hosts) {
+        if (!(0,installation/* needsGuardsBeforeInstallation */.JD)(facts, host) || !(0,installation/* canFenceBeforeInstallation */.rR)(host))
+            continue;
+        const isServer = host.desiredRole === 'server';
+        const role = isServer ? 'nobody' : 'agent';
+        const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;
+        if (!host.current?.hasGuards)
+            steps.push((0,host_plan/* step */.PM)(host, { action: 'install-guards' }, why));
+        if (host.current?.roleFile !== role)
+            steps.push((0,host_plan/* step */.PM)(host, { action: 'write-role', role }, why));
+    }
+    return steps;
+}
+
+// EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
+var file_updates = __webpack_require__(70231);
+// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 7 modules
+var host_steps = __webpack_require__(8167);
+// EXTERNAL MODULE: ./lib/core/operations/step-properties.js
+var step_properties = __webpack_require__(55538);
+// EXTERNAL MODULE: ./lib/core/state/lost-hosts/dead-voters.js
+var dead_voters = __webpack_require__(37444);
 // EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
 var node_restart = __webpack_require__(23605);
+// EXTERNAL MODULE: ./lib/core/plan/apply/agent-repairs.js
+var agent_repairs = __webpack_require__(82330);
+;// CONCATENATED MODULE: ./lib/core/plan/apply/priorities.js
+
+
+const PRIORITIES = [
+    'quorum',
+    'learner',
+    'blocks-joins',
+    'joining',
+    'drained-replacement',
+    'taken-out',
+    'interrupted',
+    'interrupted-drain',
+    'promotion',
+    'demotion',
+    'other',
+    'refused-rollout',
+    'server-rollout',
+    'agent-rollout',
+];
+function sortByPriority(facts, pending) {
+    const rank = (each) => PRIORITIES.indexOf(classify(facts, each));
+    return pending.toSorted((a, b) => rank(a) - rank(b));
+}
+function classify(facts, pending) {
+    const { host } = pending;
+    return (classifyEtcdWork(facts, host) ??
+        classifyReplacement(facts, host) ??
+        classifyInterruptedWork(facts, pending) ??
+        classifyNewWork(host));
+}
+function classifyEtcdWork(facts, host) {
+    const isDeclaredServer = host.desiredRole === 'server';
+    if (host.isStoppedVoter || (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host))
+        return 'quorum';
+    if (isDeclaredServer && host.isLearner)
+        return 'learner';
+    if (blocksJoins(host))
+        return 'blocks-joins';
+    if (isDeclaredServer && host.isUp('server') && !host.isMember)
+        return 'joining';
+    return null;
+}
+function blocksJoins(host) {
+    const isUnhealthyAndLeaving = host.needsMemberRemoval && !host.isHealthyVoter;
+    const isUnhealthyBesideAgent = host.member === 'voter' && !host.isHealthyVoter && host.isUp('agent');
+    const isUnwantedServer = host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none';
+    return isUnhealthyAndLeaving || isUnhealthyBesideAgent || isUnwantedServer;
+}
+function classifyReplacement(facts, host) {
+    const wasDrainedByThisRun = host.did('drain', 'uncordon');
+    if (host.needsJoin && host.runningRole === 'agent' && wasDrainedByThisRun)
+        return 'drained-replacement';
+    if (!host.needsMemberRemoval)
+        return null;
+    const awaitsReplacement = !host.node?.removalRequested && facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
+    if (awaitsReplacement)
+        return 'demotion';
+    return host.isTakenOut ? 'taken-out' : null;
+}
+function classifyInterruptedWork(facts, { host, next }) {
+    const isOutOfService = host.isCordonedByUs || host.hasFenceFile || (0,node_restart/* awaitsWorkloads */.EX)(facts, host);
+    if (!isOutOfService && !host.isUnverified)
+        return null;
+    if (host.pendingActivation !== null && next.refused !== null)
+        return 'refused-rollout';
+    const drainsNext = next.steps.some(({ action }) => action === 'drain');
+    if (!drainsNext)
+        return 'interrupted';
+    return isOutOfService ? 'interrupted-drain' : null;
+}
+function classifyNewWork(host) {
+    if (host.desiredRole === 'server' && !host.isMember)
+        return 'promotion';
+    if (host.needsMemberRemoval)
+        return 'demotion';
+    if (host.pendingActivation === null)
+        return 'other';
+    return host.desiredRole === 'server' ? 'server-rollout' : 'agent-rollout';
+}
+
+;// CONCATENATED MODULE: ./lib/core/plan/apply/schedule.js
+
+
+
+
+
+
+
+
+
+function schedule(facts, pending) {
+    const needsAgentRepair = ({ host }) => (0,agent_repairs/* findAgentRepairReason */.k)(facts, host) !== null;
+    const changes = pending.filter((each) => !needsAgentRepair(each));
+    const serial = changes.filter(({ host }) => mustRunSerially(facts, host));
+    const queue = sortByPriority(facts, serial);
+    const [head] = queue;
+    const joinPauses = planJoinPauses(facts, head?.host);
+    if (joinPauses.length > 0)
+        return combinePlans(facts, joinPauses);
+    const selected = changes
+        .filter((each) => each === head || !queue.includes(each))
+        .map((each) => drainReplacementFirst(facts, each, queue) ?? each);
+    const next = combinePlans(facts, selected);
+    if (next.steps.length > 0)
+        return next;
+    const repairs = scheduleRepairs(facts, pending.filter(needsAgentRepair));
+    return { steps: repairs.steps, refused: [...next.refused, ...repairs.refused] };
+}
+function mustRunSerially(facts, host) {
+    return (hasRestartToDoOrFinish(facts, host) ||
+        host.needsMemberRemoval ||
+        (host.desiredRole === 'nobody' && host.isInService) ||
+        (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host) ||
+        isServerEnteringService(host) ||
+        isFormerServerStillChanging(host));
+}
+function hasRestartToDoOrFinish(facts, host) {
+    const awaitsRollout = host.pendingActivation !== null;
+    const isRestarting = host.node?.beforeRestart !== undefined;
+    return (0,node_restart/* awaitsWorkloads */.EX)(facts, host) || awaitsRollout || isRestarting;
+}
+function isServerEnteringService(host) {
+    if (host.desiredRole !== 'server')
+        return false;
+    const works = host.isUp('server') && host.isHealthyVoter;
+    return !works || host.isCordonedByUs;
+}
+function isFormerServerStillChanging(host) {
+    if (host.desiredRole === 'server')
+        return false;
+    if (host.isUp('server'))
+        return true;
+    const isDeclaredAgent = host.desiredRole === 'agent';
+    const runsAsDeclaredAgent = isDeclaredAgent && host.isUp('agent');
+    if (runsAsDeclaredAgent)
+        return false;
+    const hasDatastoreToSetAside = host.hasServerData && host.isFenceEnforced;
+    const hasAgentToStart = isDeclaredAgent && host.hasFenceFile && host.isCordonedByUs;
+    return hasDatastoreToSetAside || hasAgentToStart;
+}
+function planJoinPauses(facts, head) {
+    const removesUnhealthyMember = head?.needsMemberRemoval && !head.isHealthyVoter;
+    if (!removesUnhealthyMember)
+        return [];
+    const isRollback = facts.state.intent.rollsBack !== undefined;
+    if (isRollback)
+        return [];
+    return listServersTryingToJoin(facts).map((host) => ({ host, next: (0,host_plan/* proceed */.rj)((0,member_removal/* planJoinPause */.WC)(facts, host)) }));
+}
+function listServersTryingToJoin(facts) {
+    const hasMemberOfUnknownHost = !facts.members.areAllMatched;
+    return facts.hosts.filter((host) => {
+        const isUnlistedServer = host.isUp('server') && host.member === 'none';
+        const isFullyObserved = host.unknownState === null;
+        if (!isUnlistedServer || !isFullyObserved)
+            return false;
+        if (hasMemberOfUnknownHost && host.hasServerData)
+            return false;
+        return (0,host_blockers/* accessBlocker */.fo)(facts, host) === null && (0,host_blockers/* identityBlocker */.l9)(facts, host) === null;
+    });
+}
+function drainReplacementFirst(facts, selected, queue) {
+    if (selected.next.refused !== null)
+        return null;
+    const candidates = (0,dead_voters/* listPendingReplacements */.Jk)(facts, selected.host).filter(({ runningRole }) => runningRole === 'agent');
+    const replacement = queue.find(({ host }) => candidates.includes(host))?.host;
+    if (replacement === undefined || replacement.isDrained)
+        return null;
+    return { host: replacement, next: (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(replacement, replacement.drainAction)]) };
+}
+function scheduleRepairs(facts, repairs) {
+    const firstInService = repairs.find(({ host }) => host.isInService);
+    const selected = repairs.filter((each) => each === firstInService || !each.host.isInService);
+    return combinePlans(facts, selected);
+}
+function combinePlans(facts, selected) {
+    const steps = [];
+    const refused = [];
+    for (const { host, next } of selected) {
+        const refusal = next.refused ?? checkDisruption(facts, host, next.steps);
+        if (refusal === null)
+            steps.push(...next.steps);
+        else
+            refused.push(refusal);
+    }
+    const snapshot = steps.find(({ action }) => action === 'snapshot');
+    return { steps: snapshot === undefined ? steps : [snapshot], refused };
+}
+function checkDisruption(facts, host, steps) {
+    const beginsVoterRemoval = host.isHealthyVoter && steps.some(isFence);
+    const isDisruptive = beginsVoterRemoval || steps.some(step_properties/* interruptsJobs */.By);
+    return isDisruptive ? (0,host_blockers/* disruptionBlocker */.C9)(facts, host) : null;
+}
+function isFence(each) {
+    return each.action === 'write-role' && each.role === 'nobody';
+}
+
+;// CONCATENATED MODULE: ./lib/core/plan/apply/apply-and-rejoin.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function planApply(facts, hosts) {
+    const first = planWholeCluster(facts);
+    if (first !== null)
+        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, first) ?? first;
+    const repair = (0,maintenance_repair/* planRepairOfFailedNode */.dr)(facts);
+    if (repair !== null)
+        return repair;
+    const leftDown = (0,absence/* listServersLeftDown */.AW)(facts);
+    if (leftDown.length === 0)
+        return conclude(facts, hosts, planHosts(facts, hosts), hosts);
+    const intent = { ...facts.state.intent, rollout: 'none' };
+    const withoutRollout = new state_facts/* Facts */.A({ ...facts.state, intent }, facts.rules);
+    const others = hosts
+        .filter((host) => !leftDown.includes(host))
+        .flatMap(({ name }) => withoutRollout.host(name) ?? []);
+    return conclude(withoutRollout, others, planHosts(withoutRollout, others), others);
+}
+function planRejoin(facts, hosts, target) {
+    const first = planWholeCluster(facts);
+    if (first !== null)
+        return first;
+    const premature = (0,maintenance_unfinished/* checkRejoinAfterUpgrade */.ik)(facts, facts.host(target ?? ''));
+    if (premature.length > 0)
+        return (0,host_plan/* stop */.ds)(premature);
+    const isMisledAgent = (host) => host.desiredRole === 'agent' && host.runningRole === 'agent' && ((0,foreign_ca/* trustsForeignCa */.O)(facts, host) || host.wasStarted);
+    const isTargeted = (host) => host.name === target || isMisledAgent(host);
+    const isVerifiedVoter = (host) => host.member === 'voter' && !(host.needsMemberRemoval && host.isHealthyVoter);
+    const verified = hosts.filter((host) => isTargeted(host) || isVerifiedVoter(host));
+    return conclude(facts, hosts, planHosts(facts, hosts, isTargeted), verified);
+}
+function planRollback(facts, hosts, names) {
+    return planBlocked(facts) ?? planHosts(facts, hosts, ({ name }) => names.includes(name));
+}
+function planDrift(facts, hosts) {
+    const first = planWholeCluster(facts);
+    if (first !== null)
+        return first;
+    const next = planHosts(facts, hosts);
+    if (next.steps.length > 0 || !facts.state.observed.isLive)
+        return next;
+    const refusedHosts = new Set(next.refused.flatMap((refusal) => refusal.hosts));
+    const others = hosts.filter(({ name }) => !refusedHosts.has(name));
+    return (0,host_plan/* stop */.ds)([...next.refused, ...(0,end_state/* checkEndState */.$j)(facts, others)]);
+}
+function planWholeCluster(facts) {
+    const shutdown = (0,old_servers/* planSuperseded */.a)(facts);
+    if (shutdown.length > 0)
+        return (0,host_plan/* runSteps */.rl)(shutdown);
+    const blocked = planBlocked(facts);
+    if (blocked !== null)
+        return blocked;
+    const fences = planFencesBeforeInstallation(facts);
+    return fences.length > 0 ? (0,host_plan/* runSteps */.rl)(fences) : null;
+}
+const OUTAGE_CODES = ['no-majority', 'unreachable', 'obstacle'];
+function planBlocked(facts) {
+    const blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
+    if (blockers.length > 0) {
+        const isOutage = blockers.every(({ code }) => OUTAGE_CODES.includes(code));
+        return { steps: isOutage ? (0,restore_quorum/* restoreQuorum */.s)(facts) : [], refused: blockers };
+    }
+    return facts.members.isApiUp ? null : (0,host_plan/* stop */.ds)((0,rules_blockers/* checkClusterExists */.xf)(facts));
+}
+function conclude(facts, hosts, next, verified) {
+    if (next.steps.length > 0 || !facts.state.observed.isLive)
+        return next;
+    if (next.refused.length === 0)
+        return (0,host_plan/* stop */.ds)((0,end_state/* checkEndState */.$j)(facts, verified));
+    const unblocked = hosts.filter((host) => (0,host_blockers/* hostBlocker */.vy)(facts, host) === null);
+    return { steps: unblocked.flatMap(member_removal/* planUnfencing */.N4), refused: next.refused };
+}
+function planHosts(facts, contacted, isTargeted = (_) => true) {
+    const hosts = contacted.filter((host) => !(0,absence/* isDeferred */.uF)(facts, host));
+    const targeted = hosts.filter(isTargeted);
+    const blockers = new Map();
+    for (const host of targeted) {
+        const blocker = (0,host_blockers/* hostBlocker */.vy)(facts, host);
+        if (blocker !== null)
+            blockers.set(host.name, blocker);
+    }
+    const canChange = (host) => host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval;
+    const isBlocked = (host) => isTargeted(host) ? blockers.has(host.name) : (0,host_blockers/* accessBlocker */.fo)(facts, host) !== null;
+    const unblocked = hosts.filter((host) => !isBlocked(host) && canChange(host));
+    const files = planAllFileUpdates(facts, unblocked, targeted);
+    if (files.length > 0)
+        return { steps: files, refused: [...blockers.values()] };
+    const canPromote = unblocked.some((host) => host.desiredRole === 'server' && !host.isOnSqlite);
+    const pending = unblocked
+        .filter((host) => isTargeted(host) && (canPromote || !(0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host)))
+        .map((host) => ({ host, next: (0,host_steps/* planHost */.A)(facts, host) }))
+        .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
+    const { steps, refused } = schedule(facts, pending);
+    return { steps, refused: [...blockers.values(), ...refused] };
+}
+function planAllFileUpdates(facts, hosts, targeted) {
+    if (facts.state.intent.rollsBack === undefined) {
+        return hosts.flatMap((host) => [...(0,file_updates/* planFileUpdates */.Y)(facts, host), ...(0,files/* planRecoveryFiles */.Ux)(facts, host)]);
+    }
+    const dependents = targeted.filter((host) => host.isMember).flatMap((host) => facts.joinUrls.joiningThrough(host));
+    const needed = [...targeted, ...dependents];
+    return hosts.filter((host) => needed.includes(host)).flatMap((host) => (0,file_updates/* planFileUpdates */.Y)(facts, host));
+}
+
+// EXTERNAL MODULE: ./lib/core/plan/apply/turn-off.js
+var turn_off = __webpack_require__(10301);
+// EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
+var maintenance_progress = __webpack_require__(22872);
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/rollouts.js
+var rollouts = __webpack_require__(3016);
+// EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
+var finding = __webpack_require__(38668);
+// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
+var k3s_version = __webpack_require__(3126);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/advice.js
+var advice = __webpack_require__(67322);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
+// EXTERNAL MODULE: ./lib/core/operations/command-properties.js
+var command_properties = __webpack_require__(79785);
+// EXTERNAL MODULE: ./lib/core/operations/remedy.js
+var remedy = __webpack_require__(63412);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/out-of-turn.js
+var out_of_turn = __webpack_require__(92336);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
+var progress = __webpack_require__(32491);
+// EXTERNAL MODULE: ./lib/core/plan/rules/drain.js
+var drain = __webpack_require__(11009);
 // EXTERNAL MODULE: ./lib/core/plan/restart/node-restart-checks.js
 var node_restart_checks = __webpack_require__(35411);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/failed-node.js
+var failed_node = __webpack_require__(33035);
+// EXTERNAL MODULE: ./lib/core/fleet/compare-flags.js
+var compare_flags = __webpack_require__(3969);
+// EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
+var node_flags = __webpack_require__(53268);
+// EXTERNAL MODULE: ./lib/core/messages/manual.js
+var manual = __webpack_require__(24604);
+// EXTERNAL MODULE: ./lib/core/state/restart/outdated-settings.js
+var outdated_settings = __webpack_require__(2351);
+;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/only-outdated.js
+
+
+
+
+
+
+
+function checkSettingsReadable({ state: { desired } }) {
+    const { name, hosts } = desired.cluster;
+    if (hosts.some(({ tool }) => tool !== 'collection' && tool !== 'unknown'))
+        return [];
+    const fix = (0,advice/* adviseOnSettings */.xk)(desired.cluster, { isDetectable: false, critical: [] });
+    const message = `fleet-role cannot read the k3s settings that your playbook gives ${name} (see ${(0,manual/* manualLink */.RV)('docs/reference/status.md#k3s-settings')}), so leave out ${(0,option_names/* bareOption */.kx)('only-outdated')}. ${fix}`;
+    return [{ code: 'unknown-state', message, hosts: [] }];
+}
+function checkSettingsWritten({ state }, host) {
+    const configured = host.service(host.host.role)?.listFlags?.();
+    const missing = configured ? (0,compare_flags/* listDifferingFlags */.A)((0,outdated_settings/* listComparedFlags */.jM)(host), configured, configured) : [];
+    if (missing.length === 0)
+        return [];
+    const message = `The files on ${host.name} lack the declared ${(0,node_flags/* formatFlags */.dg)(missing)}, and a restart alone writes none. ${(0,advice/* supplyPlaybook */.DB)(state.desired.cluster)}`;
+    return (0,node_restart_checks/* refuse */.TR)('needs-command', host, message);
+}
+function checkSettingsArrived({ hosts }) {
+    return hosts.flatMap((host) => {
+        const missing = host.wasStarted ? (0,outdated_settings/* listOutdatedFlags */.iq)(host) : [];
+        if (missing.length === 0)
+            return [];
+        const message = `k3s on ${host.name} still does not run with the declared ${(0,node_flags/* formatFlags */.dg)(missing)}. Make sure that your command writes the setting and restarts k3s, and that no play variable or drop-in overrides it. Then run this again.`;
+        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message);
+    });
+}
+
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
+var select_hosts = __webpack_require__(42145);
+;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/checks.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function nodeOperationBlockers(facts) {
+    let blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
+    if (blockers.length === 0)
+        blockers = facts.members.isApiUp ? checkAdopted(facts) : (0,rules_blockers/* checkClusterExists */.xf)(facts);
+    const hasBegun = facts.state.observed.done.length > 0;
+    return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
+}
+function checkAdopted({ isAdopted, hosts, state }) {
+    if (isAdopted)
+        return [];
+    const hasServerContainer = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd);
+    const adopt = hasServerContainer ? (0,rollouts/* buildRolloutCommand */.Ri)(state, hosts) : remedy/* APPLY */.pJ;
+    const cause = `No apply is on record for ${state.desired.cluster.name}.`;
+    return [(0,finding/* findingToNotice */.jO)('adoption', { ...(0,finding/* finding */.gk)(cause, 'To adopt it first, run:', adopt), hosts: [] })];
+}
+function checkConverged(facts, contacted) {
+    const { steps, refused } = planApply(facts, contacted);
+    const changed = steps.filter(({ action }) => action !== 'await-workloads').map(({ host }) => host);
+    return changed.length === 0 ? refused : [(0,node_restart_checks/* refuseUntilApplied */.An)([...new Set(changed)])];
+}
+function checkQueue(facts, request, queue) {
+    const checkQueuedHost = (host) => (0,drain/* requireNotTakenOut */.a)(facts, host) ??
+        (0,node_restart_checks/* checkRestartable */.Cx)(facts, host)[0] ??
+        checkOwnMachine(request, host)[0] ??
+        checkUpgrade(facts, request, host, queue)[0] ??
+        (request.onlyOutdated && !request.usesCommand ? checkSettingsWritten(facts, host)[0] : undefined);
+    return queue.filter((host) => (0,select_hosts/* needsMaintenance */.Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
+}
+function checkOwnMachine({ usesCommand, host: named }, host) {
+    const isOwn = usesCommand ? host.current?.isOwnMachine : undefined;
+    if (isOwn?.kind === 'unknown') {
+        const message = `It is unknown whether fleet-role itself runs on ${host.name} (${isOwn.why}). Correct that, then run this again.`;
+        return (0,node_restart_checks/* refuse */.TR)('unknown-state', host, message);
+    }
+    if (!isOwn?.value)
+        return [];
+    const fix = named === null ? 'Run this from a machine that is not a node of this cluster.' : 'Run this from another machine.';
+    return (0,node_restart_checks/* refuse */.TR)('runs-on-node', host, `fleet-role itself runs on ${host.name}, so a command that reboots it would end this run. ${fix}`);
+}
+function checkUpgrade(facts, { mode }, host, queue) {
+    if (!command_properties/* COMMANDS */.Lo[mode].upgrades)
+        return [];
+    const { name, role, k3sVersion: declared } = host.host;
+    const target = (0,progress/* targetVersionOf */.FO)(host);
+    if (target === '') {
+        const example = host.node?.version ?? 'v1.34.1+k3s1';
+        const fix = (0,advice/* declareVersion */.pb)(host.host, example);
+        const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
+        return (0,node_restart_checks/* refuse */.TR)('no-target-version', host, message);
+    }
+    if (role === 'server' || (0,progress/* runsVersion */.hu)(host) || (0,progress/* runsNewerVersion */.iM)(host))
+        return [];
+    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === name;
+    if (isRepair && queue[0] === host)
+        return (0,failed_node/* checkAgentAheadOfServers */.a)(facts, host);
+    for (const [server, running] of (0,out_of_turn/* serverVersions */.H)(facts)) {
+        const queued = queue.find((each) => each.name === server);
+        const version = (queued && (0,progress/* targetVersionOf */.FO)(queued)) || running;
+        if (!(0,k3s_version/* isOlderThan */.UM)(version, target))
+            continue;
+        const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
+        return (0,node_restart_checks/* refuse */.TR)('servers-first', host, message);
+    }
+    return [];
+}
+function isUnchanged(host, { instance }) {
+    return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
+}
+function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
+    if (allowsUnchanged) {
+        if (host.isInService)
+            return [];
+        const commands = [(0,maintenance_unfinished/* abandon */.e9)(record), { kind: 'maintenance', mode, host: host.name }];
+        const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,remedy/* quoteCommands */.PH)(...commands)}.`;
+        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)(...commands));
+    }
+    const offer = usesCommand && !command_properties/* COMMANDS */.Lo[mode].upgrades
+        ? ` If your command restarts k3s only where something has changed, add ${(0,option_names/* optionValue */.TN)('allow-unchanged', true)} instead.`
+        : '';
+    const message = `k3s did not restart on ${host.name}. Your command must restart k3s before it exits. Correct the command, then run this again.${offer}`;
+    return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message);
+}
+function checkPreserved(facts, host, record) {
+    const { name } = host;
+    const member = facts.members.memberOf(host.host)?.name ?? null;
+    const keepsRole = (member === null) === (record.active.member === null);
+    if (keepsRole && member !== record.active.member) {
+        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,remedy/* quoteCommands */.PH)((0,maintenance_unfinished/* abandon */.e9)(record))} and begin again.`;
+        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)((0,maintenance_unfinished/* abandon */.e9)(record)));
+    }
+    if (!record.active.guarded || (0,maintenance_progress/* hasActiveGuards */.xH)(host))
+        return [];
+    const rollout = (0,rollouts/* buildRolloutCommand */.Ri)(facts.state, [host]);
+    const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,remedy/* quoteCommands */.PH)(rollout)}, then run this again.`;
+    return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)(rollout));
+}
+
 ;// CONCATENATED MODULE: ./lib/core/plan/drain.js
 
 
@@ -20508,7 +20687,7 @@ var node_restart_checks = __webpack_require__(35411);
 
 const WHY = 'A drain was requested.';
 function planDrain(facts, host) {
-    const blockers = (0,checks/* nodeOperationBlockers */.V2)(facts);
+    const blockers = nodeOperationBlockers(facts);
     if (blockers.length > 0)
         return (0,host_plan/* stop */.ds)(blockers);
     const maintenance = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
@@ -20540,18 +20719,12 @@ function planTakeOut(facts, host, isBrokenAgent) {
     return (0,host_plan/* batch */.vA)(host.name, WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/etcd/restore-quorum.js
-var restore_quorum = __webpack_require__(19444);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/steps.js + 1 modules
 var steps = __webpack_require__(71105);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/unfinished.js + 1 modules
 var unfinished = __webpack_require__(99717);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(22672);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/beginning.js
-var beginning = __webpack_require__(6948);
-// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
-var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/way-back.js
 var way_back = __webpack_require__(35461);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
@@ -20560,10 +20733,120 @@ var lists = __webpack_require__(35498);
 var build_restart = __webpack_require__(46105);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/match-record.js
 var match_record = __webpack_require__(17146);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/only-outdated.js
-var only_outdated = __webpack_require__(79158);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
-var select_hosts = __webpack_require__(42145);
+;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/beginning.js
+
+
+
+
+
+
+
+
+
+
+
+
+function anyServerName({ members }) {
+    return members.apiServers[0]?.name ?? '';
+}
+function planBeginning(facts, contacted, request, failed) {
+    const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
+    const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
+    const unconverged = checkConverged(facts, otherHosts);
+    if (unconverged.length > 0)
+        return (0,host_plan/* stop */.ds)(unconverged);
+    const queue = (0,select_hosts/* selectHosts */.sd)(facts, request);
+    const available = queue.filter((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host));
+    const [first] = available;
+    if (first === undefined) {
+        const required = queue.filter((host) => !(0,select_hosts/* catchesUpLater */.Zu)(facts, request, host));
+        return (0,host_plan/* stop */.ds)(checkQueue(facts, request, required));
+    }
+    const refused = checkQueue(facts, request, available);
+    if (refused.length > 0)
+        return (0,host_plan/* stop */.ds)(refused);
+    const uncordon = cordoned ? [(0,host_plan/* step */.PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+    return (0,host_plan/* runSteps */.rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
+}
+function writeRecord(facts, request, first, record) {
+    const queue = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record);
+    const snapshot = (0,build_restart/* planSnapshot */._b)(facts, request, queue);
+    const host = snapshot[0]?.host ?? first.name;
+    const keepsServers = (0,progress/* hasUnfinishedUpgrade */.k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
+    const wayBack = keepsServers ? (0,way_back/* recordedWayBack */.N9)(facts) : (0,way_back/* nextWayBack */.K6)(facts);
+    const earlier = (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.target;
+    const halts = earlier !== record.target && (0,progress/* hasUpgradeFailed */.au)(facts) ? earlier : null;
+    return [
+        ...snapshot,
+        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,build_restart/* describeReason */.Gk)(first, request) },
+    ];
+}
+function buildRecord(facts, request, queue) {
+    const { mode, host, usesCommand } = request;
+    return {
+        mode,
+        host,
+        usesCommand,
+        target: (0,match_record/* findTarget */.FB)(facts, request),
+        ...(request.allowsUnchanged && { allowsUnchanged: true }),
+        ...(request.onlyOutdated && { onlyOutdated: true }),
+        ...(usesCommand && !command_properties/* COMMANDS */.Lo[mode].upgrades && { commit: facts.state.intent.head }),
+        clusters: request.clusters,
+        snapshot: null,
+        finished: [],
+        pending: (0,lists/* namesOf */.eZ)(queue),
+        active: null,
+    };
+}
+function planNewTarget(facts, contacted, request, earlier) {
+    const waiting = awaitDeadline(facts, earlier);
+    if (waiting !== null)
+        return waiting;
+    const failed = (0,progress/* findFailedNode */.zu)(facts);
+    const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request);
+    if (failed === undefined || failed.desiredRole === 'nobody' || (0,select_hosts/* isLeftForLater */.z4)(facts, failed)) {
+        if (outdated.some((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host)))
+            return planBeginning(facts, contacted, request);
+        const record = buildRecord(facts, request, outdated);
+        const why = 'The declared k3s version has changed.';
+        return (0,host_plan/* batch */.vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
+    }
+    const unseen = (0,host_blockers/* accessBlocker */.fo)(facts, failed);
+    if (unseen !== null)
+        return (0,host_plan/* stop */.ds)([unseen]);
+    if (failed.isInService && (0,progress/* runsOlderVersion */.BE)(failed))
+        return planBeginning(facts, contacted, request, failed);
+    const queue = [failed, ...outdated.filter((host) => host !== failed)];
+    const refused = (0,failed_node/* checkPathOfFailedNode */.M)(facts, failed);
+    if (refused.length > 0)
+        return (0,host_plan/* stop */.ds)(refused);
+    const needsRestart = !failed.isInService || (0,select_hosts/* needsUpgrade */.CN)(failed, request);
+    const active = { ...(earlier.active ?? (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, failed)), failed: needsRestart, isLate: false };
+    return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+}
+function planRenewal(facts, request, earlier) {
+    const { finished, unchanged = [] } = earlier;
+    const isOtherCommit = request.usesCommand && earlier.commit !== facts.state.intent.head;
+    const hasBegun = ({ name, isCordonedByUs }) => isCordonedByUs || name === earlier.active?.host || finished.includes(name);
+    const selected = (0,select_hosts/* selectHosts */.sd)(facts, request);
+    const unfinished = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, earlier).filter((host) => !request.onlyOutdated || hasBegun(host));
+    const repeated = isOtherCommit ? facts.hosts.filter(({ name }) => finished.includes(name)) : [];
+    const queue = [...new Set([...selected, ...unfinished, ...repeated])];
+    const needsRepeat = isOtherCommit || selected.some(({ name }) => name === earlier.active?.host);
+    const active = earlier.active && { ...earlier.active, failed: earlier.active.failed || needsRepeat };
+    const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, finished, unchanged, active };
+    const snapshot = earlier.snapshot === null ? (0,build_restart/* planSnapshot */._b)(facts, request, queue) : [];
+    const why = 'The nodes may need other settings than when the restart began.';
+    return (0,host_plan/* runSteps */.rl)([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);
+}
+function awaitDeadline(facts, { active }) {
+    const deadline = (0,maintenance_progress/* openDeadline */.LH)(facts);
+    if (deadline === null)
+        return null;
+    const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
+    return (0,host_plan/* batch */.vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
+}
+
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/continuation.js
 
 
@@ -20591,9 +20874,9 @@ function planContinuation(facts, request, record) {
     const [host] = queue;
     if (host === undefined)
         return planEnd(facts, request, record, unfinished);
-    if (request.onlyOutdated && record.active === null && (0,only_outdated/* checkSettingsArrived */.fI)(facts).length > 0)
+    if (request.onlyOutdated && record.active === null && checkSettingsArrived(facts).length > 0)
         return planEnd(facts, request, record, []);
-    const waiting = (0,beginning/* awaitDeadline */.DF)(facts, record);
+    const waiting = awaitDeadline(facts, record);
     if (waiting !== null)
         return waiting;
     const { active } = record;
@@ -20610,7 +20893,7 @@ function planContinuation(facts, request, record) {
         return (0,host_plan/* stop */.ds)(refused);
     const mayNeedSnapshot = record.target !== null && (0,build_restart/* planSnapshot */._b)(facts, request, [host]).length > 0;
     if (mayNeedSnapshot && ((0,way_back/* canGoBackFromNow */.uu)(facts) || (0,way_back/* recordedWayBack */.N9)(facts).backup === null))
-        return (0,host_plan/* runSteps */.rl)((0,beginning/* writeRecord */.rh)(facts, request, host, record));
+        return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, record));
     return (0,node_restart/* beginRestart */.D5)(facts, (0,build_restart/* buildRestart */.cI)(host, request));
 }
 function planExtension(facts, request, record) {
@@ -20626,7 +20909,7 @@ function planExtension(facts, request, record) {
 }
 function recheckQueue(facts, request, next, queue) {
     const isEarlyInRun = facts.hosts.filter((each) => each.wasStarted).length <= 1;
-    const refused = isEarlyInRun ? (0,checks/* checkQueue */.ky)(facts, request, queue) : (0,checks/* checkOwnMachine */.Qc)(request, next);
+    const refused = isEarlyInRun ? checkQueue(facts, request, queue) : checkOwnMachine(request, next);
     return next.isInService ? refused : refused.filter(({ hosts }) => hosts.includes(next.name));
 }
 function needsRepeat(host, request, record) {
@@ -20636,7 +20919,7 @@ function needsRepeat(host, request, record) {
     const wasCutShort = active.deadline !== null || active.isLate;
     if (record.allowsUnchanged && wasCutShort)
         return true;
-    if (active.failed || (0,checks/* isUnchanged */._5)(host, active))
+    if (active.failed || isUnchanged(host, active))
         return true;
     if (!host.isUp(host.host.role) || host.keepsExiting)
         return true;
@@ -20645,13 +20928,13 @@ function needsRepeat(host, request, record) {
     return active.isLate === true && !host.isInService;
 }
 function planVerification(facts, request, host, record) {
-    const notRestarted = (0,checks/* isUnchanged */._5)(host, record.active) ? (0,checks/* checkUnchanged */.SC)(host, request, record) : [];
+    const notRestarted = isUnchanged(host, record.active) ? checkUnchanged(host, request, record) : [];
     if (notRestarted.length > 0)
         return (0,host_plan/* stop */.ds)(notRestarted);
     const verification = (0,node_restart/* verifyRestart */.Nb)(facts, (0,build_restart/* buildRestart */.cI)(host, request), record.active);
     if (verification !== null)
         return verification;
-    const refused = (0,checks/* checkPreserved */.NG)(facts, host, record);
+    const refused = checkPreserved(facts, host, record);
     return refused.length > 0 ? (0,host_plan/* stop */.ds)(refused) : finishHost(facts, request, host, record);
 }
 function finishHost(facts, request, host, record) {
@@ -20664,7 +20947,7 @@ function finishHost(facts, request, host, record) {
         finished: [...others(record.finished), host.name],
         active: null,
     };
-    const keptRunning = active?.host === host.name && !active.hasRestarted && (0,checks/* isUnchanged */._5)(host, active);
+    const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
     if (keptRunning || record.unchanged)
         updated = { ...updated, unchanged: [...others(record.unchanged), ...(keptRunning ? [host.name] : [])] };
     const why = (0,build_restart/* describeReason */.Gk)(host, request);
@@ -20684,7 +20967,7 @@ function planEnd(facts, request, record, unfinished) {
     const drained = unfinished.find((host) => host.isCordonedByUs);
     if (drained)
         return (0,host_plan/* batch */.vA)(drained.name, 'The node gets its turn in a later run.', { action: 'uncordon' });
-    return (0,host_plan/* batch */.vA)((0,beginning/* anyServerName */.pU)(facts), 'No node remains.', { action: 'end-maintenance' });
+    return (0,host_plan/* batch */.vA)(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 function checkFinished(facts, request) {
     if (!facts.hosts.some((host) => host.did('end-maintenance'))) {
@@ -20692,7 +20975,7 @@ function checkFinished(facts, request) {
         return [{ code: 'not-verified', message, hosts: [] }];
     }
     if (request.onlyOutdated)
-        return [...(0,end_state/* checkEndState */.$j)(facts), ...(0,only_outdated/* checkSettingsArrived */.fI)(facts)];
+        return [...(0,end_state/* checkEndState */.$j)(facts), ...checkSettingsArrived(facts)];
     const isSkipped = (host) => host.desiredRole === 'agent' && !host.wasStarted;
     const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request).filter((host) => (0,select_hosts/* needsUpgrade */.CN)(host, request) && !isSkipped(host));
     return [...(0,end_state/* checkEndState */.$j)(facts), ...outdated.flatMap((host) => (0,node_restart_checks/* refuseVersion */.tt)(host, (0,progress/* targetVersionOf */.FO)(host)))];
@@ -20708,11 +20991,9 @@ function planAbandonment(facts, record) {
         actions.push({ action: 'await-workloads', ifUnready: 'skips' });
     }
     actions.push({ action: 'end-maintenance', halts: record.target });
-    return (0,host_plan/* batch */.vA)(host?.name ?? (0,beginning/* anyServerName */.pU)(facts), `The ${record.mode} is abandoned.`, ...actions);
+    return (0,host_plan/* batch */.vA)(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/failed-node.js
-var failed_node = __webpack_require__(33035);
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/out-of-turn.js
 
 
@@ -20726,7 +21007,7 @@ var failed_node = __webpack_require__(33035);
 function planOutOfTurn(facts, request, host) {
     const restart = { ...(0,build_restart/* buildRestart */.cI)(host, request), isRepair: true };
     if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
-        const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...(0,checks/* checkQueue */.ky)(facts, request, [host])];
+        const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...checkQueue(facts, request, [host])];
         if (refused.length === 0 && host.keepsExiting)
             refused.push(...(0,failed_node/* checkPathOfFailedNode */.M)(facts, host));
         if (refused.length > 0)
@@ -20747,8 +21028,6 @@ function planOutOfTurn(facts, request, host) {
     return (0,node_restart/* verifyRestart */.Nb)(facts, restart, before) ?? (0,host_plan/* batch */.vA)(host.name, restart.why, ...(0,node_restart/* finishRestart */.BM)(facts, host));
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/repair.js
-var repair = __webpack_require__(5118);
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/restart-and-upgrade.js
 
 
@@ -20764,12 +21043,12 @@ function planMaintenance(facts, contacted, request) {
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     if (record !== null && request.abandons)
         return planAbandonment(facts, record);
-    const blockers = (0,checks/* nodeOperationBlockers */.V2)(facts);
+    const blockers = nodeOperationBlockers(facts);
     if (blockers.length > 0)
-        return (0,repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
+        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
     if (request.abandons)
         return (0,host_plan/* stop */.ds)([]);
-    const unreadable = request.onlyOutdated ? (0,only_outdated/* checkSettingsReadable */.ip)(facts) : [];
+    const unreadable = request.onlyOutdated ? checkSettingsReadable(facts) : [];
     if (unreadable.length > 0)
         return (0,host_plan/* stop */.ds)(unreadable);
     const named = facts.host(request.host ?? '');
@@ -20780,13 +21059,13 @@ function planMaintenance(facts, contacted, request) {
     if (needsOperator.length > 0)
         return (0,host_plan/* stop */.ds)(needsOperator);
     if (record === null)
-        return hasBegun ? (0,host_plan/* stop */.ds)(checkFinished(facts, request)) : (0,beginning/* planBeginning */.jf)(facts, contacted, request);
+        return hasBegun ? (0,host_plan/* stop */.ds)(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
     if ((0,match_record/* replacesRestart */.lj)(facts, request, record))
-        return (0,beginning/* planBeginning */.jf)(facts, contacted, request);
+        return planBeginning(facts, contacted, request);
     if ((0,match_record/* retargetsRecord */.X4)(facts, request, record))
-        return (0,beginning/* planNewTarget */.L$)(facts, contacted, request, record);
+        return planNewTarget(facts, contacted, request, record);
     if (!hasBegun && (0,match_record/* renewsRecord */.mf)(facts))
-        return (0,beginning/* planRenewal */.yT)(facts, request, record);
+        return planRenewal(facts, request, record);
     return planContinuation(facts, request, record);
 }
 
@@ -20796,14 +21075,6 @@ var roll_back = __webpack_require__(39026);
 var fix_order = __webpack_require__(95609);
 // EXTERNAL MODULE: ./lib/core/text/quoting.js
 var quoting = __webpack_require__(19692);
-// EXTERNAL MODULE: ./lib/core/plan/apply/agent-repairs.js
-var agent_repairs = __webpack_require__(82330);
-// EXTERNAL MODULE: ./lib/core/plan/apply/file-updates.js
-var file_updates = __webpack_require__(70231);
-// EXTERNAL MODULE: ./lib/core/plan/apply/host-steps.js + 7 modules
-var host_steps = __webpack_require__(8167);
-// EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
-var host_blockers = __webpack_require__(15977);
 ;// CONCATENATED MODULE: ./lib/core/plan/uncordon.js
 
 
@@ -20838,7 +21109,7 @@ function planUncordon(facts, host) {
     return finishOrRefuse(facts, host);
 }
 function checkBeforeAnyStep(facts, host) {
-    const blockers = (0,checks/* nodeOperationBlockers */.V2)(facts);
+    const blockers = nodeOperationBlockers(facts);
     if (blockers.length > 0)
         return blockers;
     const maintenance = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
@@ -20952,9 +21223,9 @@ function planRun(facts, hosts, run) {
         return (0,host_plan/* stop */.ds)(deadlineRefusals);
     switch (run.kind) {
         case 'apply':
-            return (0,apply_and_rejoin/* planApply */._$)(facts, hosts);
+            return planApply(facts, hosts);
         case 'rejoin':
-            return (0,apply_and_rejoin/* planRejoin */.jo)(facts, hosts, run.host);
+            return planRejoin(facts, hosts, run.host);
         case 'drain':
         case 'uncordon': {
             const host = facts.host(run.host ?? '');
@@ -20963,9 +21234,9 @@ function planRun(facts, hosts, run) {
             return run.kind === 'drain' ? planDrain(facts, host) : planUncordon(facts, host);
         }
         case 'rollback':
-            return (0,apply_and_rejoin/* planRollback */.II)(facts, hosts, run.hosts);
+            return planRollback(facts, hosts, run.hosts);
         case 'drift':
-            return (0,apply_and_rejoin/* planDrift */.nv)(facts, hosts);
+            return planDrift(facts, hosts);
         case 'disable':
             return (0,turn_off/* planStopManaging */.e)(facts, hosts);
     }
@@ -21436,11 +21707,11 @@ function mergeGoals(goals) {
 /* harmony export */   YP: () => (/* binding */ joinImpacts),
 /* harmony export */   cT: () => (/* binding */ computeImpact)
 /* harmony export */ });
-/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79098);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55538);
-/* harmony import */ var _core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57735);
-/* harmony import */ var _notes_join_urls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79536);
-/* harmony import */ var _restart_maintenance_outcome_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15523);
+/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79098);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
+/* harmony import */ var _core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57735);
+/* harmony import */ var _notes_join_urls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79536);
+/* harmony import */ var _restart_maintenance_outcome_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15523);
 
 
 
@@ -21456,9 +21727,9 @@ const NO_IMPACT = {
     availability: null,
 };
 function computeImpact(facts, planned) {
-    const { unchanged } = (0,_restart_maintenance_outcome_js__WEBPACK_IMPORTED_MODULE_3__/* .computeOutcome */ .S)(facts, planned);
+    const { unchanged } = (0,_restart_maintenance_outcome_js__WEBPACK_IMPORTED_MODULE_4__/* .computeOutcome */ .S)(facts, planned);
     const steps = planned.filter(({ action, host }) => action !== 'run-command' || !unchanged.includes(host));
-    const disruptiveSteps = steps.filter((step) => step.action === 'drain' || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsService */ .Zm)(step) || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsService */ .xv)(step));
+    const disruptiveSteps = steps.filter((step) => step.action === 'drain' || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .stopsService */ .Zm)(step) || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .startsService */ .xv)(step));
     const disruptions = groupByHost(facts, disruptiveSteps).map(({ host, own }) => computeDisruption(host, own));
     const hostsWhere = (test) => disruptions.filter(test).map(({ host }) => host);
     return {
@@ -21506,7 +21777,7 @@ function groupByHost(facts, steps) {
 }
 function computeDisruption(host, steps) {
     const stops = steps.some((step, index) => stopsSomething(host, step, steps.slice(0, index)));
-    const starts = steps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsService */ .xv);
+    const starts = steps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .startsService */ .xv);
     const wasDrainedEarlier = host.isCordonedByUs && host.hasFenceFile;
     const drain = steps.find((step) => step.action === 'drain');
     const drains = drain === undefined ? wasDrainedEarlier && stops : drain.onlyCordons !== true;
@@ -21514,18 +21785,18 @@ function computeDisruption(host, steps) {
     return { host: host.name, drains, stops, starts, interrupts: endsRunningJobs && !wasDrainedEarlier };
 }
 function stopsSomething(host, step, earlier) {
-    if (!(0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsService */ .Zm)(step) || (0,_core_operations_step_js__WEBPACK_IMPORTED_MODULE_4__/* .stopsIdleService */ .B)(step))
+    if (!(0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .stopsService */ .Zm)(step) || (0,_core_operations_step_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsIdleService */ .B3)(step))
         return false;
     const endsPods = 'stopsPods' in step || (step.action === 'run-command' && host.current?.hasPods === true);
     const isUnobserved = host.service('server') === null;
     const mayBeUp = isUnobserved || host.isUp(isServerStep(step) ? 'server' : 'agent');
-    return endsPods || mayBeUp || earlier.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsService */ .xv);
+    return endsPods || mayBeUp || earlier.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .startsService */ .xv);
 }
 function isServerStep(step) {
     return 'role' in step && step.role === 'server';
 }
 function findNewJoinUrl(facts, host, steps) {
-    if (host.node === null || (0,_notes_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .mayKeepEndpoint */ .iZ)(facts, host))
+    if (host.node === null || (0,_notes_join_urls_js__WEBPACK_IMPORTED_MODULE_3__/* .mayKeepEndpoint */ .iZ)(facts, host))
         return [];
     let url = '';
     for (const step of steps) {
@@ -21536,7 +21807,7 @@ function findNewJoinUrl(facts, host, steps) {
     }
     if (url === '' || url === host.current?.joinUrl)
         return [];
-    return [{ host: host.name, url, isAssumed: (0,_notes_join_urls_js__WEBPACK_IMPORTED_MODULE_2__/* .isJoinUrlAssumed */ .oZ)(facts, host) }];
+    return [{ host: host.name, url, isAssumed: (0,_notes_join_urls_js__WEBPACK_IMPORTED_MODULE_3__/* .isJoinUrlAssumed */ .oZ)(facts, host) }];
 }
 function computeAvailability(facts, steps) {
     const moments = [];
@@ -21564,10 +21835,10 @@ function computeAvailability(facts, steps) {
 }
 function assessStep(facts, step, voters, healthyBefore) {
     const { host, number } = step;
-    const stopsVoter = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsService */ .Zm)(step) && !(0,_core_operations_step_js__WEBPACK_IMPORTED_MODULE_4__/* .stopsIdleService */ .B)(step) && isServerStep(step) && voters.before.includes(host);
+    const stopsVoter = (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .stopsService */ .Zm)(step) && !(0,_core_operations_step_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsIdleService */ .B3)(step) && isServerStep(step) && voters.before.includes(host);
     const wasHealthy = facts.members.isSqlite || facts.host(host)?.isHealthyVoter === true;
     const fewestHealthy = stopsVoter && wasHealthy ? Math.min(voters.healthy, healthyBefore - 1) : voters.healthy;
-    return { host, number, stopsVoter, tolerance: fewestHealthy - (0,_core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_1__/* .quorumOf */ .N)(voters.after.length) };
+    return { host, number, stopsVoter, tolerance: fewestHealthy - (0,_core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .N)(voters.after.length) };
 }
 
 
@@ -22057,8 +22328,8 @@ var absence = __webpack_require__(8345);
 var maintenance_progress = __webpack_require__(22872);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
-// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
-var next_steps = __webpack_require__(46284);
+// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 12 modules
+var next_steps = __webpack_require__(83021);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/select-hosts.js
 var select_hosts = __webpack_require__(42145);
 // EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
@@ -24267,89 +24538,20 @@ function checkUnattended(facts) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   q: () => (/* binding */ badReleaseNotes),
-/* harmony export */   v: () => (/* binding */ listSuspectHosts)
+/* harmony export */   Kv: () => (/* binding */ findBadRelease),
+/* harmony export */   me: () => (/* binding */ checkRelease),
+/* harmony export */   or: () => (/* binding */ spreadsRelease),
+/* harmony export */   qL: () => (/* binding */ badReleaseNotes)
 /* harmony export */ });
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
-/* harmony import */ var _core_state_pods_finished_nodes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44134);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38110);
-
-
-
-
-
-
-
-
-function listSuspectHosts(facts) {
-    return facts.hosts.filter((host) => host.isInService && !host.isCordonedByUs && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, host.nodeVersion));
-}
-function badReleaseNotes(facts, workloads) {
-    const groups = Map.groupBy(listSuspectHosts(facts), (host) => `${host.nodeVersion} ${host.hasServer}`);
-    for (const hosts of groups.values()) {
-        const [host, broken] = [hosts[0], workloads === null ? [] : listBrokenDaemonSets(hosts, workloads)];
-        if (host === undefined || broken.length === 0)
-            continue;
-        const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
-        const upgrade = { kind: 'maintenance', mode: 'upgrade', ...(record?.host && { host: record.host }) };
-        const wayBack = hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM)
-            ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO, '').text
-            : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .describeWayBack */ .In)(facts, record, upgrade, host);
-        const cause = `k3s ${host.nodeVersion} has probably broken ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)(broken)}, which has no ready pod on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(hosts)}.`;
-        return [
-            {
-                code: 'bad-release',
-                message: `${cause} To give this release up, ${wayBack}`,
-                hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(hosts),
-                remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .MANUAL */ .vE,
-            },
-        ];
-    }
-    return [];
-}
-function listBrokenDaemonSets(hosts, { pods, nodes }) {
-    const names = new Set(hosts.map(({ host }) => host.nodeName));
-    const awaited = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(nodes, []).flatMap((node) => node.awaited?.map(_core_state_pods_finished_nodes_js__WEBPACK_IMPORTED_MODULE_1__/* .workloadOf */ .Rc) ?? []);
-    const daemons = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(pods, []).filter((pod) => pod.controller?.kind === 'DaemonSet' && (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isActivePod */ .OV)(pod));
-    const sets = Map.groupBy(daemons, ({ namespace, controller }) => `DaemonSet ${namespace}/${controller?.name}`);
-    return [...sets].flatMap(([key, all]) => {
-        const own = all.filter(({ node }) => names.has(node));
-        const hasWorked = awaited.length > 0 ? awaited.includes(key) : all.some(({ ready }) => ready);
-        return hasWorked && own.length > 0 && !own.some(({ ready }) => ready) ? key : [];
-    });
-}
-
-
-/***/ }),
-
-/***/ 6948:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DF: () => (/* binding */ awaitDeadline),
-/* harmony export */   L$: () => (/* binding */ planNewTarget),
-/* harmony export */   jf: () => (/* binding */ planBeginning),
-/* harmony export */   pU: () => (/* binding */ anyServerName),
-/* harmony export */   rh: () => (/* binding */ writeRecord),
-/* harmony export */   yT: () => (/* binding */ planRenewal)
-/* harmony export */ });
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(72625);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(15977);
-/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(46105);
-/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19538);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(33035);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(17146);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(42145);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63412);
+/* harmony import */ var _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38110);
 
 
 
@@ -24359,108 +24561,55 @@ function listBrokenDaemonSets(hosts, { pods, nodes }) {
 
 
 
-
-
-
-function anyServerName({ members }) {
-    return members.apiServers[0]?.name ?? '';
-}
-function planBeginning(facts, contacted, request, failed) {
-    const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
-    const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
-    const unconverged = (0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkConverged */ .Mo)(facts, otherHosts);
-    if (unconverged.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(unconverged);
-    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .selectHosts */ .sd)(facts, request);
-    const available = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .isLeftForLater */ .z4)(facts, host));
-    const [first] = available;
-    if (first === undefined) {
-        const required = queue.filter((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .catchesUpLater */ .Zu)(facts, request, host));
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkQueue */ .ky)(facts, request, required));
-    }
-    const refused = (0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkQueue */ .ky)(facts, request, available);
-    if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused);
-    const uncordon = cordoned ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .step */ .PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
-}
-function writeRecord(facts, request, first, record) {
-    const queue = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record);
-    const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .planSnapshot */ ._b)(facts, request, queue);
-    const host = snapshot[0]?.host ?? first.name;
-    const keepsServers = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUnfinishedUpgrade */ .k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
-    const wayBack = keepsServers ? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .recordedWayBack */ .N9)(facts) : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .nextWayBack */ .K6)(facts);
-    const earlier = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts)?.target;
-    const halts = earlier !== record.target && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUpgradeFailed */ .au)(facts) ? earlier : null;
-    return [
-        ...snapshot,
-        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .describeReason */ .Gk)(first, request) },
-    ];
-}
-function buildRecord(facts, request, queue) {
-    const { mode, host, usesCommand } = request;
+const UPGRADE = { kind: 'maintenance', mode: 'upgrade' };
+function findBadRelease(facts, damage) {
+    if (damage === null || damage.shortfalls.length === 0)
+        return null;
+    const suspects = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listSuspectHosts */ .vh)(facts).filter((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, damage.release ?? host.nodeVersion));
+    const failing = new Set(damage.shortfalls.flatMap(({ nodes }) => nodes));
+    const affected = suspects.filter(({ host }) => failing.has(host.nodeName ?? ''));
+    const broken = affected.find((host) => host.hasServer) ?? affected[0] ?? suspects.find((host) => host.hasServer) ?? suspects[0];
+    if (broken === undefined)
+        return null;
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
+    const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
+    const steps = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(broken)
+        ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, '').text
+        : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, upgrade, broken);
+    const workloads = (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(damage.shortfalls.map(({ workload }) => workload));
     return {
-        mode,
-        host,
-        usesCommand,
-        target: (0,_match_record_js__WEBPACK_IMPORTED_MODULE_9__/* .findTarget */ .FB)(facts, request),
-        ...(request.allowsUnchanged && { allowsUnchanged: true }),
-        ...(request.onlyOutdated && { onlyOutdated: true }),
-        ...(usesCommand && !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades && { commit: facts.state.intent.head }),
-        clusters: request.clusters,
-        snapshot: null,
-        finished: [],
-        pending: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(queue),
-        active: null,
+        release: broken.nodeVersion,
+        hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(suspects),
+        cause: `k3s ${broken.nodeVersion} has probably broken ${workloads}, which worked before the upgrade of ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listOf */ .c3)(suspects)}.`,
+        wayBack: `To give this release up, ${steps}`,
     };
 }
-function planNewTarget(facts, contacted, request, earlier) {
-    const waiting = awaitDeadline(facts, earlier);
-    if (waiting !== null)
-        return waiting;
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
-    const outdated = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .selectHosts */ .sd)(facts, request);
-    if (failed === undefined || failed.desiredRole === 'nobody' || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .isLeftForLater */ .z4)(facts, failed)) {
-        if (outdated.some((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .isLeftForLater */ .z4)(facts, host)))
-            return planBeginning(facts, contacted, request);
-        const record = buildRecord(facts, request, outdated);
-        const why = 'The declared k3s version has changed.';
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(anyServerName(facts), why, { action: 'record-maintenance', record });
-    }
-    const unseen = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .accessBlocker */ .fo)(facts, failed);
-    if (unseen !== null)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)([unseen]);
-    if (failed.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(failed))
-        return planBeginning(facts, contacted, request, failed);
-    const queue = [failed, ...outdated.filter((host) => host !== failed)];
-    const refused = (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_8__/* .checkPathOfFailedNode */ .M)(facts, failed);
-    if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused);
-    const needsRestart = !failed.isInService || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .needsUpgrade */ .CN)(failed, request);
-    const active = { ...(earlier.active ?? (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .stateBeforeRestart */ .OG)(facts, failed)), failed: needsRestart, isLate: false };
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+function advise(facts, { wayBack, hosts }) {
+    if (facts.hosts.some((host) => hosts.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(host)))
+        return wayBack;
+    const goOn = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)({ ...UPGRADE, ignorePreflight: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .withIgnoredChecks */ .Mt)('workloads') });
+    return `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`;
 }
-function planRenewal(facts, request, earlier) {
-    const { finished, unchanged = [] } = earlier;
-    const isOtherCommit = request.usesCommand && earlier.commit !== facts.state.intent.head;
-    const hasBegun = ({ name, isCordonedByUs }) => isCordonedByUs || name === earlier.active?.host || finished.includes(name);
-    const selected = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .selectHosts */ .sd)(facts, request);
-    const unfinished = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, earlier).filter((host) => !request.onlyOutdated || hasBegun(host));
-    const repeated = isOtherCommit ? facts.hosts.filter(({ name }) => finished.includes(name)) : [];
-    const queue = [...new Set([...selected, ...unfinished, ...repeated])];
-    const needsRepeat = isOtherCommit || selected.some(({ name }) => name === earlier.active?.host);
-    const active = earlier.active && { ...earlier.active, failed: earlier.active.failed || needsRepeat };
-    const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, finished, unchanged, active };
-    const snapshot = earlier.snapshot === null ? (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .planSnapshot */ ._b)(facts, request, queue) : [];
-    const why = 'The nodes may need other settings than when the restart began.';
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)([...snapshot, { action: 'record-maintenance', record, host: anyServerName(facts), why }]);
+function badReleaseNotes(facts, damage) {
+    const found = findBadRelease(facts, damage);
+    if (found === null)
+        return [];
+    return [
+        { code: 'bad-release', message: `${found.cause} ${advise(facts, found)}`, hosts: found.hosts, remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE },
+    ];
 }
-function awaitDeadline(facts, { active }) {
-    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .openDeadline */ .LH)(facts);
-    if (deadline === null)
-        return null;
-    const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
+function spreadsRelease(facts, changing) {
+    const active = facts.host((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.host ?? '');
+    if (active && !(active.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOlderVersion */ .BE)(active)))
+        return false;
+    return _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades && changing.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOlderVersion */ .BE);
+}
+function checkRelease(facts, changing, damage) {
+    const found = findBadRelease(facts, damage);
+    if (found === null || !changing.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host) === found.release))
+        return [];
+    const result = (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('workloads')('failure', [], found.cause, advise(facts, found));
+    return [{ ...result, namesOverride: true }];
 }
 
 
@@ -24512,154 +24661,6 @@ function planSnapshot(facts, request, queue) {
         return [];
     const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
     return server === undefined ? [] : [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(server, { action: 'snapshot' }, describeReason(first, request))];
-}
-
-
-/***/ }),
-
-/***/ 19538:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Mo: () => (/* binding */ checkConverged),
-/* harmony export */   NG: () => (/* binding */ checkPreserved),
-/* harmony export */   Qc: () => (/* binding */ checkOwnMachine),
-/* harmony export */   SC: () => (/* binding */ checkUnchanged),
-/* harmony export */   V2: () => (/* binding */ nodeOperationBlockers),
-/* harmony export */   _5: () => (/* binding */ isUnchanged),
-/* harmony export */   ky: () => (/* binding */ checkQueue)
-/* harmony export */ });
-/* harmony import */ var _core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3016);
-/* harmony import */ var _core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38668);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
-/* harmony import */ var _apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56279);
-/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80596);
-/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(11009);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35411);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(33035);
-/* harmony import */ var _only_outdated_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(79158);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(42145);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(63518);
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function nodeOperationBlockers(facts) {
-    let blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .clusterBlockers */ .Sd)(facts);
-    if (blockers.length === 0)
-        blockers = facts.members.isApiUp ? checkAdopted(facts) : (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .checkClusterExists */ .xf)(facts);
-    const hasBegun = facts.state.observed.done.length > 0;
-    return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
-}
-function checkAdopted({ isAdopted, hosts, state }) {
-    if (isAdopted)
-        return [];
-    const hasServerContainer = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd);
-    const adopt = hasServerContainer ? (0,_core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__/* .buildRolloutCommand */ .Ri)(state, hosts) : _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ;
-    const cause = `No apply is on record for ${state.desired.cluster.name}.`;
-    return [(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .findingToNotice */ .jO)('adoption', { ...(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, 'To adopt it first, run:', adopt), hosts: [] })];
-}
-function checkConverged(facts, contacted) {
-    const { steps, refused } = (0,_apply_apply_and_rejoin_js__WEBPACK_IMPORTED_MODULE_9__/* .planApply */ ._$)(facts, contacted);
-    const changed = steps.filter(({ action }) => action !== 'await-workloads').map(({ host }) => host);
-    return changed.length === 0 ? refused : [(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseUntilApplied */ .An)([...new Set(changed)])];
-}
-function checkQueue(facts, request, queue) {
-    const checkQueuedHost = (host) => (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .requireNotTakenOut */ .a)(facts, host) ??
-        (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .checkRestartable */ .Cx)(facts, host)[0] ??
-        checkOwnMachine(request, host)[0] ??
-        checkUpgrade(facts, request, host, queue)[0] ??
-        (request.onlyOutdated && !request.usesCommand ? (0,_only_outdated_js__WEBPACK_IMPORTED_MODULE_14__/* .checkSettingsWritten */ .Nc)(facts, host)[0] : undefined);
-    return queue.filter((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .needsMaintenance */ .Ny)(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
-}
-function checkOwnMachine({ usesCommand, host: named }, host) {
-    const isOwn = usesCommand ? host.current?.isOwnMachine : undefined;
-    if (isOwn?.kind === 'unknown') {
-        const message = `It is unknown whether fleet-role itself runs on ${host.name} (${isOwn.why}). Correct that, then run this again.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('unknown-state', host, message);
-    }
-    if (!isOwn?.value)
-        return [];
-    const fix = named === null ? 'Run this from a machine that is not a node of this cluster.' : 'Run this from another machine.';
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('runs-on-node', host, `fleet-role itself runs on ${host.name}, so a command that reboots it would end this run. ${fix}`);
-}
-function checkUpgrade(facts, { mode }, host, queue) {
-    if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[mode].upgrades)
-        return [];
-    const { name, role, k3sVersion: declared } = host.host;
-    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host);
-    if (target === '') {
-        const example = host.node?.version ?? 'v1.34.1+k3s1';
-        const fix = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .declareVersion */ .pb)(host.host, example);
-        const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('no-target-version', host, message);
-    }
-    if (role === 'server' || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host) || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsNewerVersion */ .iM)(host))
-        return [];
-    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
-    if (isRepair && queue[0] === host)
-        return (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_13__/* .checkAgentAheadOfServers */ .a)(facts, host);
-    for (const [server, running] of (0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__/* .serverVersions */ .H)(facts)) {
-        const queued = queue.find((each) => each.name === server);
-        const version = (queued && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(queued)) || running;
-        if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, target))
-            continue;
-        const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('servers-first', host, message);
-    }
-    return [];
-}
-function isUnchanged(host, { instance }) {
-    return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
-}
-function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
-    if (allowsUnchanged) {
-        if (host.isInService)
-            return [];
-        const commands = [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_16__/* .abandon */ .e9)(record), { kind: 'maintenance', mode, host: host.name }];
-        const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands));
-    }
-    const offer = usesCommand && !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[mode].upgrades
-        ? ` If your command restarts k3s only where something has changed, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionValue */ .TN)('allow-unchanged', true)} instead.`
-        : '';
-    const message = `k3s did not restart on ${host.name}. Your command must restart k3s before it exits. Correct the command, then run this again.${offer}`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message);
-}
-function checkPreserved(facts, host, record) {
-    const { name } = host;
-    const member = facts.members.memberOf(host.host)?.name ?? null;
-    const keepsRole = (member === null) === (record.active.member === null);
-    if (keepsRole && member !== record.active.member) {
-        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_16__/* .abandon */ .e9)(record))} and begin again.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_16__/* .abandon */ .e9)(record)));
-    }
-    if (!record.active.guarded || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasActiveGuards */ .xH)(host))
-        return [];
-    const rollout = (0,_core_diagnosis_cluster_rollouts_js__WEBPACK_IMPORTED_MODULE_0__/* .buildRolloutCommand */ .Ri)(facts.state, [host]);
-    const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(rollout)}, then run this again.`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .refuse */ .TR)('not-verified', host, message, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(rollout));
 }
 
 
@@ -25082,57 +25083,6 @@ function replacesRestart(facts, request, record) {
         return false;
     const pending = record.pending.flatMap((name) => facts.host(name) ?? []);
     return pending.length > 0 && pending.every((host) => host.desiredRole === 'agent' && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host));
-}
-
-
-/***/ }),
-
-/***/ 79158:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Nc: () => (/* binding */ checkSettingsWritten),
-/* harmony export */   fI: () => (/* binding */ checkSettingsArrived),
-/* harmony export */   ip: () => (/* binding */ checkSettingsReadable)
-/* harmony export */ });
-/* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
-/* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53268);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
-/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2351);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35411);
-
-
-
-
-
-
-
-function checkSettingsReadable({ state: { desired } }) {
-    const { name, hosts } = desired.cluster;
-    if (hosts.some(({ tool }) => tool !== 'collection' && tool !== 'unknown'))
-        return [];
-    const fix = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnSettings */ .xk)(desired.cluster, { isDetectable: false, critical: [] });
-    const message = `fleet-role cannot read the k3s settings that your playbook gives ${name} (see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)('docs/reference/status.md#k3s-settings')}), so leave out ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('only-outdated')}. ${fix}`;
-    return [{ code: 'unknown-state', message, hosts: [] }];
-}
-function checkSettingsWritten({ state }, host) {
-    const configured = host.service(host.host.role)?.listFlags?.();
-    const missing = configured ? (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listDifferingFlags */ .A)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .listComparedFlags */ .jM)(host), configured, configured) : [];
-    if (missing.length === 0)
-        return [];
-    const message = `The files on ${host.name} lack the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(missing)}, and a restart alone writes none. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .supplyPlaybook */ .DB)(state.desired.cluster)}`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('needs-command', host, message);
-}
-function checkSettingsArrived({ hosts }) {
-    return hosts.flatMap((host) => {
-        const missing = host.wasStarted ? (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .listOutdatedFlags */ .iq)(host) : [];
-        if (missing.length === 0)
-            return [];
-        const message = `k3s on ${host.name} still does not run with the declared ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(missing)}. Make sure that your command writes the setting and restarts k3s, and that no play variable or drop-in overrides it. Then run this again.`;
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('not-verified', host, message);
-    });
 }
 
 
@@ -26205,7 +26155,7 @@ function nextTaintAction(facts, host) {
         return { action: 'sync-taints', add, remove: [] };
     if (!isNextToDrain(facts, host))
         return null;
-    const { stopsApi, takesCordon, becomesServer, ...drain } = host.drainAction;
+    const { stopsApi, takesCordon, ...drain } = host.drainAction;
     return drain;
 }
 function isNextToDrain(facts, host) {
@@ -27249,7 +27199,7 @@ function remedyFor({ command }, fix, ignorable) {
 /* harmony import */ var _core_state_adoption_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67457);
 /* harmony import */ var _core_state_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82032);
 /* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72625);
-/* harmony import */ var _next_steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(46284);
+/* harmony import */ var _next_steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(83021);
 /* harmony import */ var _prediction_agent_restart_shortcut_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33872);
 /* harmony import */ var _prediction_predict_step_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82852);
 /* harmony import */ var _recovery_rewind_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23700);
@@ -28170,6 +28120,7 @@ function checkHeadscale({ name, host, current, needsManualRestart }) {
 __webpack_require__.d(__webpack_exports__, {
   HG: () => (/* binding */ Scope),
   rt: () => (/* binding */ canProbe),
+  Nl: () => (/* binding */ commandOf),
   W_: () => (/* binding */ isRunning)
 });
 
@@ -28209,7 +28160,7 @@ class PlannedSteps {
         return this.#stepsByHost.get(name) ?? [];
     }
     has(host, ...selectors) {
-        return this.stepsOf(host).some((step) => (0,step_properties/* matchesAny */._I)(step, selectors) && !(0,operations_step/* stopsIdleService */.B)(step));
+        return this.stepsOf(host).some((step) => (0,step_properties/* matchesAny */._I)(step, selectors) && !(0,operations_step/* stopsIdleService */.B3)(step));
     }
 }
 
@@ -28303,19 +28254,7 @@ class Scope extends PlannedSteps {
         this.servers = hosts.filter((host) => host.isHealthyVoter || (host.isOnSqlite && isRunning(host, 'server')));
     }
     get command() {
-        const { state } = this.facts;
-        const run = (0,run_kind/* runOf */.ng)(state);
-        const switches = collectSwitches(state.intent);
-        if (run.kind === 'rejoin' || run.kind === 'drain' || run.kind === 'uncordon')
-            return { kind: run.kind, host: run.host ?? '', ...switches };
-        if (run.kind !== 'maintenance')
-            return { ...remedy/* APPLY */.pJ, ...switches };
-        const { mode, host, usesCommand } = run.request;
-        if (usesCommand)
-            return undefined;
-        if (host === null)
-            return { kind: 'maintenance', mode, ...switches };
-        return { kind: 'maintenance', mode, host, ...switches };
+        return commandOf(this.facts.state);
     }
     get restartedServers() {
         const request = this.facts.state.intent.maintenance;
@@ -28383,6 +28322,20 @@ function canProbe(host) {
         const isSystemdUnit = service?.program !== undefined;
         return isSystemdUnit || service?.state === 'running' || service?.state === 'held';
     });
+}
+function commandOf(state) {
+    const run = (0,run_kind/* runOf */.ng)(state);
+    const switches = collectSwitches(state.intent);
+    if (run.kind === 'rejoin' || run.kind === 'drain' || run.kind === 'uncordon')
+        return { kind: run.kind, host: run.host ?? '', ...switches };
+    if (run.kind !== 'maintenance')
+        return { ...remedy/* APPLY */.pJ, ...switches };
+    const { mode, host, usesCommand } = run.request;
+    if (usesCommand)
+        return undefined;
+    if (host === null)
+        return { kind: 'maintenance', mode, ...switches };
+    return { kind: 'maintenance', mode, host, ...switches };
 }
 
 
@@ -31077,6 +31030,8 @@ function listDetails(failures, shown, clusters) {
 }
 function omitCoveredFindings(plan, hasFailed, logNote) {
     const covered = ['unfinished-migration'];
+    if (hasFailed && (0,outline_goals/* hasGoal */.st)(plan, 'upgrade'))
+        covered.push('bad-release');
     if (plan.failedUpgrade || (hasFailed && (0,outline_goals/* hasGoal */.st)(plan, 'restart', 'upgrade')))
         covered.push('maintenance-pending');
     return {
@@ -31113,8 +31068,10 @@ function listChoices(report, whole, invocation) {
 function describeWayBack(plan) {
     if (plan.purpose.some((goal) => (0,outline_goals/* changesRoles */.pZ)(goal) && goal.kind !== 'rejoin'))
         return 'To give the change up, revert its commit.';
-    if ((0,outline_goals/* hasGoal */.st)(plan, 'upgrade') && !(0,taints/* isStoppedByTaint */.$P)(plan))
-        return `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/trouble/upgrade-problems.md#go-back')}.`;
+    if ((0,outline_goals/* hasGoal */.st)(plan, 'upgrade') && !(0,taints/* isStoppedByTaint */.$P)(plan)) {
+        const steps = plan.notes.find(({ code }) => code === 'bad-release')?.message;
+        return steps ?? `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/trouble/upgrade-problems.md#go-back')}.`;
+    }
     const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
     return abandon && (0,outline_goals/* hasGoal */.st)(plan, 'restart') ? `To give the restart up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}.` : null;
 }
@@ -32097,7 +32054,9 @@ function summarize(report, plan, findings) {
     if (situationLines.length > 0)
         return (0,next_restarts/* withNextRestarts */.I)(summarizeSituation(report, plan, situationLines), plan);
     const summary = (0,next_restarts/* withNextRestarts */.I)(summarizeByGoal(report, plan, findings), plan);
-    const body = [...summary.body, ...(0,state_record/* describeDoubt */.Me)(plan)];
+    const isComplete = !(0,unfinished_run/* isUnfinished */.ui)(report) && plan.refusals.length === 0;
+    const failure = isComplete ? plan.notes.flatMap((note) => note.failure ?? []).slice(-1) : [];
+    const body = [...failure, ...summary.body, ...(0,state_record/* describeDoubt */.Me)(plan)];
     return { ...summary, body, despiteRefusals: summary.despiteRefusals ?? (0,steps_despite_refusals/* describeChangesDespiteRefusals */.yV)(report, plan) };
 }
 function summarizeSituation(report, plan, situationLines) {
@@ -32279,6 +32238,8 @@ function computeClusterResult(report, plan) {
         return basis.record.mayBeRepair || report.isDraft ? 'planned' : 'refused';
     if (refusals.length > 0)
         return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
+    if (notes.some(({ failure }) => failure !== undefined))
+        return 'failed';
     if (steps.length === 0)
         return notes.some(_core_diagnosis_views_drift_js__WEBPACK_IMPORTED_MODULE_0__/* .failsDriftCheck */ .P4) ? 'drifted' : 'unchanged';
     if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[mode].report === 'drift')
@@ -33949,20 +33910,20 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony export */   B: () => (/* binding */ isUnprovisionedServer),
 /* harmony export */   U: () => (/* binding */ HostFacts)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(94834);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13950);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50264);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3126);
 /* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(79098);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55538);
-/* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74145);
-/* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81098);
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19209);
-/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
+/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79098);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55538);
+/* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74145);
+/* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81098);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19209);
+/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
 /* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(53412);
-/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85324);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(46463);
+/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85324);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46463);
 
 
 
@@ -33977,7 +33938,7 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 
 
 
-const stepsByHost = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
+const stepsByHost = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
 class HostFacts {
     entry;
     host;
@@ -34016,10 +33977,10 @@ class HostFacts {
         return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
     }
     get isDeclaredLost() {
-        return (0,_lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeclaredLost */ .H)(this.#state.desired, this.entry);
+        return (0,_lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeclaredLost */ .H)(this.#state.desired, this.entry);
     }
     service(role) {
-        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
+        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
     }
     isUp(role) {
         const state = this.service(role)?.state;
@@ -34033,13 +33994,13 @@ class HostFacts {
     get isProvisioned() {
         if (this.current?.services.kind === 'unknown')
             return true;
-        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
+        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
     }
     get runsUnderSystemd() {
         const isObserved = this.#state.observed.isLive && this.service('server') !== null && this.isProvisioned;
         if (!isObserved)
             return this.host.runtime === 'native';
-        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
+        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
     }
     get hasFenceFile() {
         return this.current?.roleFile === 'nobody';
@@ -34059,16 +34020,16 @@ class HostFacts {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(tombstone, null) === false;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(tombstone, null) === false;
     }
     get hasServerData() {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(tombstone, null) === true;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(tombstone, null) === true;
     }
     get isOnSqlite() {
-        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
+        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
             return false;
         const { isSqlite, identity } = this.#members;
         if (identity === null)
@@ -34094,7 +34055,7 @@ class HostFacts {
         return lacksRecoveryRecord || servesOldCluster;
     }
     get recovery() {
-        return (0,_observed_host_js__WEBPACK_IMPORTED_MODULE_4__/* .recoveryFilesOf */ .S0)(this.current);
+        return (0,_observed_host_js__WEBPACK_IMPORTED_MODULE_5__/* .recoveryFilesOf */ .S0)(this.current);
     }
     get isMember() {
         return this.member === 'voter' || this.isLearner;
@@ -34133,7 +34094,7 @@ class HostFacts {
     }
     get isApiReady() {
         const server = this.#state.observed.servers.get(this.name);
-        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(server.ready, false);
+        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(server.ready, false);
     }
     get #servesApi() {
         return this.#members.servesApi(this.name);
@@ -34184,7 +34145,7 @@ class HostFacts {
         return this.needsMemberRemoval || this.needsJoin;
     }
     get needsRejoin() {
-        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_7__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
+        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
             return false;
         const isJoining = this.isUp('server') && this.isLearner;
         return !this.isHealthyVoter && !isJoining;
@@ -34205,16 +34166,16 @@ class HostFacts {
         const role = this.desiredRole;
         if (role === 'nobody' || !this.isUp(role) || this.isTakenOut || this.needsManualRestart)
             return null;
-        return this.leavesRolloutToUpgrade ? null : (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingActivation */ .C)(this.#state, role, this.current);
+        return this.leavesRolloutToUpgrade ? null : (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingActivation */ .C)(this.#state, role, this.current);
     }
     get leavesRolloutToUpgrade() {
         const { desired, intent, observed } = this.#state;
         if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode].run !== 'apply' || !(0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(desired.cluster))
             return false;
         const running = this.nodeVersion || (observed.isLive ? '' : (this.entry.before?.k3sVersion?.text ?? ''));
-        return ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(running, this.declaredVersion) &&
+        return ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(running, this.declaredVersion) &&
             this.service(this.host.role)?.guarded !== false &&
-            !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(this.declaredVersion, this.#members.record?.haltedUpgrade) &&
+            !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(this.declaredVersion, this.#members.record?.haltedUpgrade) &&
             !this.host.headscale?.isInCluster);
     }
     get reasonForSteps() {
@@ -34224,7 +34185,7 @@ class HostFacts {
             return 'The server rejoins with an empty datastore.';
         if (this.desiredRole === 'nobody')
             return 'The inventory no longer lists the host in this cluster.';
-        return `The inventory declares the host as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .withArticle */ .vJ)(this.desiredRole)}.`;
+        return `The inventory declares the host as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .withArticle */ .vJ)(this.desiredRole)}.`;
     }
     get drainAction() {
         const { intent } = this.#state;
@@ -34239,12 +34200,9 @@ class HostFacts {
         const isShortOfMemory = this.service('server')?.regradeLevel !== undefined;
         if (isShortOfMemory && this.needsMemberRemoval && !this.isTakenOut)
             action.takesCordon = true;
-        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_12__/* .DRAIN_CHECKS */ .r.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__/* .ignoresCheck */ .Y)(intent, check));
+        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_2__/* .DRAIN_CHECKS */ .rm.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__/* .ignoresCheck */ .Y)(intent, check));
         if (overrides.length > 0)
             action.overrides = overrides;
-        const isBeingPromoted = this.desiredRole === 'server' && this.node?.hasServerMetadata === false;
-        if (isBeingPromoted)
-            action.becomesServer = true;
         return action;
     }
     get drainForRestart() {
@@ -34266,7 +34224,7 @@ class HostFacts {
         return this.#state.observed.exitLines?.get(this.name) ?? null;
     }
     get wasStarted() {
-        return this.doneSteps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .startsService */ .xv);
+        return this.doneSteps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_3__/* .startsService */ .xv);
     }
     get isDrained() {
         const { drain } = this.#state.intent;
@@ -35905,136 +35863,6 @@ function describeBudgets(pod, budgets) {
 
 /***/ }),
 
-/***/ 70459:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G: () => (/* binding */ groupPodsByWorkload),
-/* harmony export */   Po: () => (/* binding */ describeShortfall),
-/* harmony export */   bL: () => (/* binding */ computeBaseline),
-/* harmony export */   vo: () => (/* binding */ countReady),
-/* harmony export */   yP: () => (/* binding */ findShortfalls),
-/* harmony export */   zy: () => (/* binding */ isSystemDeployment)
-/* harmony export */ });
-/* harmony import */ var _scheduling_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38846);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71623);
-
-
-const ELSEWHERE = ' on other nodes';
-const NO_WORKLOAD = '';
-const CRASH_LOOP_SECONDS = 600;
-const KEY = new RegExp(`^([A-Za-z][-.\\w]*) ([^/]+)/(\\S+)(${ELSEWHERE})?$`);
-function parseWorkload(key) {
-    const [, kind, namespace = '', name = ''] = KEY.exec(key) ?? [];
-    return kind === undefined ? null : { kind, namespace, name };
-}
-function isSystemDeployment(key) {
-    return key.startsWith(`Deployment ${_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .SYSTEM_NAMESPACE */ .eG}/`);
-}
-function workloadKey(namespace, { apiVersion = '', kind, name }) {
-    const [group = ''] = apiVersion.split('/');
-    return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
-}
-function groupPodsByWorkload({ pods, replicaSets, nodes }, node) {
-    const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(set)}`, set]));
-    const counted = pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) || (!pod.ready && isStranded(pod, nodes, node)));
-    return Map.groupBy(counted, (pod) => {
-        if (pod.controller === null)
-            return NO_WORKLOAD;
-        const own = workloadKey(pod.namespace, pod.controller);
-        if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod))
-            return pod.node === node ? own : own + ELSEWHERE;
-        const set = sets.get(own);
-        if (set?.replicas === 0)
-            return NO_WORKLOAD;
-        return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
-    });
-}
-function isAsleep({ name, ready }, changing) {
-    return name !== changing && !ready;
-}
-function isStranded(pod, nodes, node) {
-    const isOnSleepingNode = nodes.some((each) => each.name === pod.node && isAsleep(each, node));
-    return isOnSleepingNode && !(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isFinished */ .$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
-}
-const countReady = (pods = []) => pods.filter(({ ready }) => ready).length;
-function computeBaseline(snapshot, { node, startsServer, runners, now }, earlier) {
-    const endsByItself = (pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isJobPod */ .NH)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .hasRunnerOwner */ .QP)(pod) || (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isWorkflowPod */ .$E)(pod) || runners.includes((0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(pod));
-    const isAffected = (pod) => pod.node === node || (startsServer && pod.namespace === _workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .SYSTEM_NAMESPACE */ .eG && pod.controller?.kind !== 'Node');
-    const mustReturn = (pod) => isAffected(pod) && !endsByItself(pod);
-    const works = (pod) => pod.ready && now - pod.previousStartAt > CRASH_LOOP_SECONDS * 1000;
-    const baseline = { ...earlier };
-    for (const [key, pods] of groupPodsByWorkload(snapshot, node)) {
-        const working = pods.filter(works);
-        if (key !== NO_WORKLOAD && working.some(mustReturn))
-            baseline[key] = Math.max(working.length, earlier[key] ?? 0);
-    }
-    return baseline;
-}
-function findShortfalls(baseline, node, snapshot) {
-    const groups = groupPodsByWorkload(snapshot, node);
-    return Object.entries(baseline).flatMap(([stored, before]) => {
-        const key = migrateKey(stored, snapshot);
-        const workload = parseWorkload(key);
-        if (workload === null)
-            return [];
-        const pods = groups.get(key) ?? [];
-        const needsCheck = countReady(pods) < before || isSystemDeployment(key);
-        return needsCheck ? { ...workload, key, before, pods } : [];
-    });
-}
-function migrateKey(key, { replicaSets }) {
-    if (!key.startsWith('ReplicaSet '))
-        return key;
-    const withoutHash = (text) => text.replace(/-\w+$/, '');
-    const set = replicaSets.find((each) => key === `ReplicaSet ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .keyOf */ .TN)(each)}`) ??
-        replicaSets.find((each) => withoutHash(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
-    return set?.controller ? workloadKey(set.namespace, set.controller) : key;
-}
-function describeShortfall(shortfall, demand, wait) {
-    const { key, before, pods } = shortfall;
-    const excused = pods.filter((pod) => !pod.ready && isExcused(pod, wait));
-    const ready = Math.min(countReady(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
-    const needed = Math.min(before, countWantedPods(shortfall, demand, wait) - excused.length);
-    if (needed > 0 && demand?.isEditPending)
-        return `${key} (its rollout has not begun)`;
-    if (ready >= needed)
-        return null;
-    const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
-    const detail = example === undefined ? '' : `: ${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnready */ .On)(example)}`;
-    return `${key} (${ready} of ${needed} pods ready${detail})`;
-}
-function countWantedPods({ kind, namespace, name, before, pods }, demand, snapshot) {
-    if (demand?.isOver)
-        return 0;
-    if (demand === null || kind === 'Node')
-        return pods.length;
-    if (demand.daemons === null) {
-        return demand.replicas ?? (snapshot.staysCordoned ? pods.length : Math.max(before, pods.length));
-    }
-    const existing = snapshot.pods.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
-    return pods.length + Math.max(0, demand.daemons - existing.length);
-}
-function isExcused(pod, wait) {
-    const { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected, unrepaired } = wait;
-    if (isStranded(pod, nodes, node) || unrepaired?.includes(pod.node))
-        return true;
-    const isRejected = (0,_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isEvictable */ .ex)(pod) && pod.node === '' && pod.schedulingError !== '';
-    if (!isRejected)
-        return false;
-    if (skipsRejected)
-        return true;
-    const asleep = nodes.filter((each) => isAsleep(each, node));
-    const fits = (among) => new _scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .Placement */ .W(among.map(_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .asReadyAndUncordoned */ .uF), pods.filter(_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .isActivePod */ .OV), []).admits(pod);
-    if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each))))
-        return true;
-    const own = nodes.find(({ name }) => name === node);
-    return skipsPodsNotAdmitted && own !== undefined && (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .whyNotPlaceable */ .ZG)(pod, (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_0__/* .asReadyAndUncordoned */ .uF)(own)) !== null;
-}
-
-
-/***/ }),
-
 /***/ 58889:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -36217,67 +36045,6 @@ function selectDue(leaving, { budgets, otherNodes }) {
     const awaitsLonghorn = due.every(({ pod }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isLonghornPod */ .P9)(pod));
     const early = awaitsLonghorn ? earliest(leaving.filter(({ pod }) => otherNodes.mayAttachVolume(pod))) : [];
     return [...new Set([...due, ...early])].toSorted((a, b) => (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(b.pod, budgets).length - (0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .findBudgets */ .o$)(a.pod, budgets).length);
-}
-
-
-/***/ }),
-
-/***/ 44134:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BH: () => (/* binding */ countReadyOnNodes),
-/* harmony export */   Rc: () => (/* binding */ workloadOf),
-/* harmony export */   Y_: () => (/* binding */ groupPodsOnNodes),
-/* harmony export */   ng: () => (/* binding */ describeFailures),
-/* harmony export */   pt: () => (/* binding */ findFailedPods),
-/* harmony export */   uO: () => (/* binding */ listTrials)
-/* harmony export */ });
-/* harmony import */ var _baseline_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70459);
-/* harmony import */ var _node_changes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39316);
-/* harmony import */ var _workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
-
-
-
-const workloadOf = (key) => key.replace(/ on .*/, '');
-function groupPodsOnNodes(snapshot, nodes) {
-    const wanted = new Set(nodes);
-    const awake = new Set(snapshot.nodes.flatMap(({ name, ready }) => (ready && wanted.has(name) ? name : [])));
-    const groups = [...(0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .groupPodsByWorkload */ .G)(snapshot, '')].flatMap(([key, pods]) => {
-        const counted = pods.filter(({ node }) => awake.has(node));
-        return [...Map.groupBy(counted, ({ node }) => `${workloadOf(key)} on ${node}`)];
-    });
-    return new Map(groups);
-}
-function countReadyOnNodes(groups, known) {
-    const workloads = new Set(Object.keys(known).map(workloadOf));
-    const counts = [...groups].map(([key, pods]) => [key, (0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .countReady */ .vo)(pods)]);
-    return Object.fromEntries(counts.filter(([key, count]) => count > 0 && workloads.has(workloadOf(key))));
-}
-function findFailedPods(snapshot, finished, seen) {
-    if (finished.length === 0)
-        return [];
-    const asleep = snapshot.nodes.flatMap(({ name, ready }) => (ready ? [] : name));
-    const databases = snapshot.pods.filter(({ node, claims }) => claims.length > 0 && asleep.includes(node));
-    const mayWait = (pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isEvictable */ .ex)(pod) && databases.some((each) => each.namespace === pod.namespace);
-    return [...groupPodsOnNodes(snapshot, finished)].flatMap(([key, pods]) => {
-        const [before = 0, example] = [seen[key], pods.find(({ ready }) => !ready)];
-        if (example === undefined || (0,_baseline_js__WEBPACK_IMPORTED_MODULE_0__/* .countReady */ .vo)(pods) >= before || mayWait(example))
-            return [];
-        return { key, before, example };
-    });
-}
-function describeFailures(failed, shortfalls) {
-    const byWorkload = Map.groupBy(failed, ({ key }) => workloadOf(key));
-    const own = [...byWorkload].map(([name, all]) => `${name} (${(0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)(all.map(({ example }) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .describeUnready */ .On)(example)))})`);
-    return [...own, ...shortfalls.filter((text) => !byWorkload.has(text.split(' ', 2).join(' ')))];
-}
-function listTrials(groups, seen, node, { nodes }) {
-    const servers = new Set(nodes.flatMap(({ name, labels }) => ((0,_node_changes_js__WEBPACK_IMPORTED_MODULE_1__/* .hasServerLabel */ .o6)(labels) ? name : [])));
-    const roleOf = (name) => (servers.has(name) ? 'server' : 'agent');
-    const arrived = Object.keys(countReadyOnNodes(groups, seen)).flatMap((key) => key in seen ? [] : (groups.get(key) ?? []));
-    const moved = arrived.filter((pod) => (0,_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .isEvictable */ .ex)(pod) && pod.node !== node);
-    return [roleOf(node), ...moved.map((pod) => `moved to ${roleOf(pod.node)}`)];
 }
 
 
@@ -37363,6 +37130,7 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
 /* harmony export */   mq: () => (/* binding */ continuesOnApply),
+/* harmony export */   vh: () => (/* binding */ listSuspectHosts),
 /* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zg: () => (/* binding */ findOnlyServer),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
@@ -37374,6 +37142,8 @@ function outOfTurnEntry(facts, named) {
 /* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8345);
 /* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53208);
 /* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
+/* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53412);
+
 
 
 
@@ -37488,18 +37258,31 @@ function continuesOnApply(facts) {
     const { host, usesCommand } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts) ?? {};
     return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
 }
+function listSuspectHosts(facts) {
+    const working = facts.hosts.filter((host) => host.isInService);
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(working.filter(runsOlderVersion).map((host) => host.nodeVersion));
+    const isUnfinished = (version) => isHalted(facts, version) || (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target) || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(oldest, version);
+    return working.filter((host) => !host.isCordonedByUs && (runsNewerVersion(host) || isUnfinished(host.nodeVersion)));
+}
 function describeTurn(facts, host) {
+    const { intent } = facts.state;
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .ownMaintenance */ .wI)(facts);
-    if (record === null)
-        return null;
-    const [finished, pending] = [new Set(record.finished), new Set(record.target === null ? [] : record.pending)];
-    const listNodes = (test) => facts.hosts.filter(test).flatMap((each) => each.host.nodeName ?? []);
+    if (record === null && !host?.entry.isOutOfTurn)
+        return undefined;
+    const [finished, pending] = [new Set(record?.finished), new Set(record?.target ? record.pending : [])];
+    const working = facts.hosts.filter((each) => each.isInService);
+    const listNodes = (hosts) => hosts.flatMap((each) => each.host.nodeName ?? []);
     const isGivenUp = (each) => runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-    const isLater = (each) => each !== host && pending.has(each.name) && each.isInService;
+    const before = (host && (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version) ?? '';
+    const target = host ? targetVersionOf(host) : ((0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(record?.target).at(-1) ?? '');
+    const isUpgrade = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode].upgrades && (!host || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(before, target));
     return {
-        finished: listNodes(({ name }) => finished.has(name)),
-        unrepaired: listNodes((each) => isLater(each) && !each.isTakenOut && isGivenUp(each)),
-        hasNewRelease: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion),
+        finished: listNodes(facts.hosts.filter(({ name }) => finished.has(name))),
+        unrepaired: listNodes(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
+        upgradedRole: host && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(before, host.nodeVersion) ? host.host.role : null,
+        release: isUpgrade ? target : '',
+        releases: [...new Set(working.map((each) => each.nodeVersion))],
+        isOverridden: (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .ignoresCheck */ .Y)(intent, 'workloads'),
     };
 }
 
@@ -38061,7 +37844,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 46711:
+/***/ 77921:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -44684,6 +44467,281 @@ function chooseProbeRole(cache, host) {
 var ssh_connection = __webpack_require__(68282);
 // EXTERNAL MODULE: ./lib/adapters/hosts/ssh/private-key.js
 var private_key = __webpack_require__(84264);
+// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
+var pods_workloads = __webpack_require__(71623);
+;// CONCATENATED MODULE: ./lib/core/state/pods/baseline.js
+
+
+const NO_BASELINE = { ready: {}, revisions: [] };
+const CRASH_LOOP_SECONDS = 600;
+const OTHER_NODES = 'other nodes';
+const KEY = new RegExp(`^(([A-Za-z][-.\\w]*) ([^/]+)/(\\S+))(?: on (${OTHER_NODES}|\\S+))?$`);
+function nameWorkload(namespace, { apiVersion = '', kind, name }) {
+    const [group = ''] = apiVersion.split('/');
+    return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
+}
+function groupPods({ pods, replicaSets, nodes }, node) {
+    const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${(0,pods_workloads/* keyOf */.TN)(set)}`, set]));
+    const counted = pods.filter((pod) => (0,pods_workloads/* isActivePod */.OV)(pod) || (!pod.ready && isStranded(pod, nodes, node)));
+    const groups = Map.groupBy(counted, ({ namespace, controller }) => {
+        if (controller === null)
+            return '';
+        const own = nameWorkload(namespace, controller);
+        const set = sets.get(own);
+        if (set?.replicas === 0)
+            return '';
+        return set?.controller ? nameWorkload(namespace, set.controller) : own;
+    });
+    groups.delete('');
+    return groups;
+}
+function isAsleep({ name, ready }, changing) {
+    return name !== changing && !ready;
+}
+function isStranded(pod, nodes, node) {
+    const isOnSleepingNode = nodes.some((each) => each.name === pod.node && isAsleep(each, node));
+    return isOnSleepingNode && !(0,pods_workloads/* isFinished */.$g)(pod) && pod.controller?.kind !== 'ReplicaSet';
+}
+const revisionOf = ({ labels }) => labels['pod-template-hash'] ?? labels['controller-revision-hash'] ?? '';
+function isRedeployed(pods, revisions) {
+    const isNew = (pod) => pod.namespace !== pods_workloads/* SYSTEM_NAMESPACE */.eG && !revisions.has(revisionOf(pod));
+    return revisions.size > 0 && pods.some(isNew);
+}
+function extendBaseline(earlier, snapshot, { node, runners, now }) {
+    const endsByItself = (pod) => (0,pods_workloads/* isJobPod */.NH)(pod) || (0,pods_workloads/* hasRunnerOwner */.QP)(pod) || (0,pods_workloads/* isWorkflowPod */.$E)(pod) || runners.includes((0,pods_workloads/* keyOf */.TN)(pod));
+    const works = (pod) => pod.ready && now - pod.previousStartAt > CRASH_LOOP_SECONDS * 1000;
+    const isOwn = (pod) => pod.node === node || (pod.namespace === pods_workloads/* SYSTEM_NAMESPACE */.eG && pod.controller?.kind !== 'Node');
+    const [groups, known] = [groupPods(snapshot, node), new Set(earlier.revisions)];
+    const [ready, own] = [{}, {}];
+    for (const [workload, pods] of groups) {
+        const working = pods.filter((pod) => works(pod) && !endsByItself(pod));
+        const keyOn = (pod, place) => ((0,pods_workloads/* isEvictable */.ex)(pod) ? workload : `${workload} on ${place}`);
+        for (const [key, all] of Map.groupBy(working, (pod) => keyOn(pod, pod.node)))
+            ready[key] = all.length;
+        for (const [key, all] of Map.groupBy(working, (pod) => (pod.node === node ? workload : keyOn(pod, OTHER_NODES))))
+            if (all.some(isOwn))
+                own[key] = all.length;
+    }
+    const redeployed = new Set([...groups].flatMap(([workload, pods]) => (isRedeployed(pods, known) ? workload : [])));
+    const kept = Object.entries(earlier.ready).filter(([key]) => !redeployed.has(KEY.exec(key)?.[1] ?? ''));
+    const revisions = [...known.union(new Set(['', ...snapshot.pods.map(revisionOf)]))];
+    return { baseline: { ready: maxCounts(Object.fromEntries(kept), ready), revisions }, own };
+}
+function maxCounts(...all) {
+    const highest = {};
+    for (const [key, count] of all.flatMap(Object.entries))
+        highest[key] = Math.max(count, highest[key] ?? 0);
+    return highest;
+}
+function listExpectations({ ready, revisions }, own, node, snapshot) {
+    const [groups, known] = [groupPods(snapshot, node), new Set(revisions)];
+    const awake = new Set(snapshot.nodes.flatMap((each) => (isAsleep(each, node) ? [] : each.name)));
+    const summarize = (0,memoize/* memoizeByValue */.Z)((workload) => {
+        const pods = groups.get(workload) ?? [];
+        return { pods, byNode: Map.groupBy(pods, (pod) => pod.node), isRedeployed: isRedeployed(pods, known) };
+    });
+    const pair = (counts, isOwn) => Object.entries(counts).flatMap(([stored, before]) => {
+        const [, workload, kind = '', namespace = '', name = '', suffix] = KEY.exec(migrateKey(stored, snapshot)) ?? [];
+        if (workload === undefined)
+            return [];
+        const group = summarize(workload);
+        const place = suffix ?? (kind === 'DaemonSet' || kind === 'Node' ? node : undefined);
+        if (!isOwn && group.isRedeployed)
+            return [];
+        const found = { workload, kind, namespace, name, before, isOwn };
+        if (place === undefined)
+            return { ...found, key: workload, pods: group.pods, isPartial: false };
+        const partial = { ...found, key: `${workload} on ${place}`, isPartial: true };
+        if (place === OTHER_NODES)
+            return { ...partial, pods: group.pods.filter((pod) => pod.node !== node) };
+        return awake.has(place) ? { ...partial, pods: group.byNode.get(place) ?? [] } : [];
+    });
+    return [...pair(own, true), ...pair(ready, false)];
+}
+function migrateKey(key, { replicaSets }) {
+    if (!key.startsWith('ReplicaSet '))
+        return key;
+    const withoutHash = (text) => text.replace(/-\w+$/, '');
+    const set = replicaSets.find((each) => key === `ReplicaSet ${(0,pods_workloads/* keyOf */.TN)(each)}`) ??
+        replicaSets.find((each) => withoutHash(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
+    return set?.controller ? nameWorkload(set.namespace, set.controller) : key;
+}
+
+// EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
+var scheduling = __webpack_require__(38846);
+;// CONCATENATED MODULE: ./lib/core/state/pods/comparison.js
+
+
+
+
+const countReady = (pods) => pods.filter(({ ready }) => ready).length;
+const isRejected = (pod) => (0,pods_workloads/* isEvictable */.ex)(pod) && pod.node === '' && pod.schedulingError !== '';
+function isInDoubt({ kind, namespace, before, pods, isOwn }) {
+    return countReady(pods) < before || (isOwn && kind === 'Deployment' && namespace === pods_workloads/* SYSTEM_NAMESPACE */.eG);
+}
+function findShortfalls(doubts, comparison) {
+    const mayDepend = createDependencyTest(doubts, comparison);
+    const failures = doubts.flatMap(([expected, demand]) => {
+        const pods = expected.pods.filter((pod) => !pod.ready && !isExcused(pod, expected, comparison));
+        const detail = describeShortfall([expected, demand], pods, comparison);
+        const mayDependOnAbsentNode = pods.length > 0 && pods.every(mayDepend);
+        if (detail === null || (mayDependOnAbsentNode && !expected.isOwn))
+            return [];
+        return { ...expected, detail, pods, mayDependOnAbsentNode };
+    });
+    return [...Map.groupBy(failures, ({ workload }) => workload)].map(([workload, all]) => {
+        const pods = [...new Set(all.flatMap((each) => each.pods))];
+        const nodes = [...new Set(pods.map(({ node }) => node))];
+        const created = pods.filter(({ waitingReason }) => waitingReason !== 'ContainerCreating');
+        const detail = all[0]?.isPartial && nodes.length > 1 ? `not ready on ${nodes.length} nodes` : all[0]?.detail;
+        return {
+            workload,
+            text: `${workload} (${[detail, ...pods.slice(0, 1).map(pods_workloads/* describeUnready */.On)].join(': ')})`,
+            counts: Object.fromEntries(all.map(({ key, before }) => [key, before])),
+            nodes,
+            isCrashing: pods.some(({ waitingReason }) => waitingReason === 'CrashLoopBackOff'),
+            failedAt: Math.min(...created.map(({ readyChangedAt }) => readyChangedAt).filter(Number.isFinite)),
+            mayDependOnAbsentNode: all.every((each) => each.mayDependOnAbsentNode),
+        };
+    });
+}
+function describeShortfall([expected, demand], awaited, comparison) {
+    if (demand.kind === 'unknown')
+        return `it could not be read: ${demand.why}`;
+    const { before, pods, isOwn } = expected;
+    const excused = pods.length - countReady(pods) - awaited.length;
+    const wanted = countWantedPods(expected, demand.value, comparison);
+    const least = isOwn && comparison.needsOnePod && !expected.isPartial ? Math.min(wanted, 1) : 0;
+    const needed = Math.max(least, Math.min(before, wanted - excused));
+    if (isOwn && needed > 0 && demand.value?.isEditPending)
+        return 'its rollout has not begun';
+    const ready = Math.min(countReady(pods), demand.value?.ready ?? Number.POSITIVE_INFINITY);
+    return ready >= needed ? null : `${ready} of ${needed} pods ready`;
+}
+function countWantedPods({ kind, namespace, name, before, pods, isPartial, isOwn }, demand, comparison) {
+    if (demand?.isOver)
+        return 0;
+    if (demand === null)
+        return pods.length;
+    if (demand.daemons === null) {
+        if (isPartial)
+            return pods.length;
+        return demand.replicas ?? (isOwn && !comparison.staysCordoned ? Math.max(before, pods.length) : pods.length);
+    }
+    const existing = comparison.pods.filter((pod) => (0,pods_workloads/* isActivePod */.OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
+    return pods.length + Math.max(0, demand.daemons - existing.length);
+}
+function isExcused(pod, { isOwn }, comparison) {
+    const { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected, unrepaired } = comparison;
+    if (isStranded(pod, nodes, node) || unrepaired?.includes(pod.node))
+        return true;
+    if (!isOwn && pod.node !== '')
+        return !nodes.some((each) => each.name === pod.node && !isAsleep(each, node));
+    if (!isRejected(pod))
+        return false;
+    if (skipsRejected || !isOwn)
+        return true;
+    const asleep = nodes.filter((each) => isAsleep(each, node));
+    const fits = (among) => new scheduling/* Placement */.W(among.map(scheduling/* asReadyAndUncordoned */.uF), pods.filter(pods_workloads/* isActivePod */.OV), []).admits(pod);
+    if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each))))
+        return true;
+    const own = nodes.find(({ name }) => name === node);
+    return skipsPodsNotAdmitted === true && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null;
+}
+function createDependencyTest(doubts, { node, nodes }) {
+    const asleep = nodes.flatMap((each) => (isAsleep(each, node) ? each.name : []));
+    const down = doubts.flatMap(([{ pods }]) => (countReady(pods) === 0 ? pods : []));
+    const waitsForCordon = down.some(isRejected) && nodes.some(({ unschedulable }) => unschedulable);
+    const waitingForLaptop = down.filter((pod) => isRejected(pod) ? asleep.length > 0 : pod.claims.length > 0 && asleep.includes(pod.node));
+    return (pod) => (0,pods_workloads/* isEvictable */.ex)(pod) &&
+        pod.phase === 'Running' &&
+        (waitsForCordon || waitingForLaptop.some(({ namespace }) => namespace === pod.namespace));
+}
+function findLastingShortfalls(baseline, unfinished, snapshot, now) {
+    const ofNodes = snapshot.nodes.flatMap(({ name, ownCounts }) => ownCounts && unfinished.includes(name)
+        ? listExpectations({ ...NO_BASELINE, ready: ownCounts }, {}, name, snapshot)
+        : []);
+    const expected = baseline === NO_BASELINE ? ofNodes : listExpectations(baseline, {}, '', snapshot);
+    const doubts = expected.filter(isInDoubt).map((each) => [each, (0,known/* known */.eO)(null)]);
+    return findShortfalls(doubts, { ...snapshot, node: '' }).filter(({ isCrashing, failedAt }) => isCrashing || now - failedAt > CRASH_LOOP_SECONDS * 1000);
+}
+
+// EXTERNAL MODULE: ./lib/core/state/pods/node-changes.js
+var node_changes = __webpack_require__(39316);
+;// CONCATENATED MODULE: ./lib/core/state/pods/workload-watch.js
+
+
+
+
+class WorkloadWatch {
+    #baseline = NO_BASELINE;
+    #release = null;
+    #overdue = {};
+    #uids = null;
+    #trials = new Set();
+    get isEmpty() {
+        return Object.keys({ ...this.#baseline.ready, ...this.#overdue }).length === 0;
+    }
+    get overdue() {
+        return this.#overdue;
+    }
+    get stored() {
+        return { release: this.#release ?? '', ...this.#baseline };
+    }
+    mayResume({ release, isOverridden }) {
+        return this.#release === null && release !== '' && !isOverridden;
+    }
+    resume(stored, { release, releases }) {
+        this.#release = release;
+        if (stored === null || !releases.includes(stored.release))
+            return;
+        if (stored.release !== release && releases.length === 1)
+            return;
+        this.#release = stored.release;
+        this.#baseline = { ready: maxCounts(stored.ready, this.#baseline.ready), revisions: stored.revisions };
+    }
+    extend(snapshot, target, turn) {
+        const { baseline, own } = extendBaseline(this.#baseline, snapshot, target);
+        this.#baseline = baseline;
+        this.#uids = new Set(snapshot.pods.map(({ uid }) => uid));
+        if (turn.release !== '' && !this.#replacesRelease(turn))
+            this.#release = turn.release;
+        return own;
+    }
+    listDoubts(own, comparison, turn) {
+        const isRepairing = turn.unrepaired.length > 0 || this.#replacesRelease(turn);
+        return listExpectations(isRepairing ? NO_BASELINE : this.#baseline, own, comparison.node, comparison).filter(isInDoubt);
+    }
+    #replacesRelease({ release, releases }) {
+        return this.#release !== null && this.#release !== release && releases.includes(this.#release);
+    }
+    postpone(shortfalls) {
+        const counts = maxCounts(...shortfalls.map((each) => each.counts));
+        const kept = Object.entries(this.#baseline.ready).filter(([key]) => !(key in counts));
+        this.#baseline = { ...this.#baseline, ready: Object.fromEntries(kept) };
+        this.#overdue = maxCounts(this.#overdue, counts);
+    }
+    beginsTrialOfNode({ upgradedRole }) {
+        return upgradedRole !== null && this.#beginTrials([upgradedRole]);
+    }
+    beginsTrialOfMovedPods({ finished, upgradedRole }, snapshot) {
+        const moved = snapshot.pods.filter((pod) => (0,pods_workloads/* isReplica */.Pk)(pod) && finished.includes(pod.node) && this.#uids?.has(pod.uid) === false);
+        return upgradedRole !== null && this.#beginTrials(moved.map((pod) => `moved to ${roleOf(pod.node, snapshot)}`));
+    }
+    #beginTrials(trials) {
+        const before = this.#trials.size;
+        for (const each of trials)
+            this.#trials.add(each);
+        return this.#trials.size > before;
+    }
+    forgetTrials() {
+        this.#trials.clear();
+    }
+}
+function roleOf(node, { nodes }) {
+    return nodes.some(({ name, labels }) => name === node && (0,node_changes/* hasServerLabel */.o6)(labels)) ? 'server' : 'agent';
+}
+
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/certificate.js
 
 const WRONG_NAME = /x509: (?:certificate is valid for|certificate is not valid for any|cannot validate certificate for)/;
@@ -44741,8 +44799,6 @@ function parseOwnSnapshots(table, node) {
         .map(({ name = '', path = '' }) => ({ name, path }));
 }
 
-// EXTERNAL MODULE: ./lib/core/state/pods/node-changes.js
-var node_changes = __webpack_require__(39316);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/query.js
 var query = __webpack_require__(6756);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/table.js
@@ -44836,12 +44892,8 @@ async function syncTaints(servers, node, { add, remove }) {
 
 // EXTERNAL MODULE: ./lib/core/state/pods/dns.js
 var pods_dns = __webpack_require__(58889);
-// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
-var pods_workloads = __webpack_require__(71623);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/poll.js
 var poll = __webpack_require__(11699);
-// EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
-var scheduling = __webpack_require__(38846);
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/longhorn.js
 
 
@@ -44947,6 +44999,7 @@ const POD_FIELDS = {
     started: '.status.startTime',
     phase: '.status.phase',
     ready: READY_FIELD,
+    readyChanged: '.status.conditions[?(@.type=="Ready")].lastTransitionTime',
     running: '.status.containerStatuses[*].state.running',
     previous: '.status.containerStatuses[*].lastState.terminated.startedAt',
     initializing: '.status.initContainerStatuses[*].state.running',
@@ -44969,6 +45022,7 @@ function podQuery(...filters) {
             phase,
             deletionTimestamp,
             ready: cells.ready === 'True',
+            readyChangedAt: Date.parse(cells.readyChanged),
             labels: (0,query/* json */.Pq)(cells.labels, {}),
             controller: parseController(cells.owners),
             finalizers: (0,query/* json */.Pq)(cells.finalizers, []),
@@ -45038,7 +45092,7 @@ const NODES = (0,query/* query */.P)(['nodes'], {
     unschedulable: cells.unschedulable === 'true',
     ready: cells.ready === 'True',
     allocatable: sumResources(cells.cpu, cells.memory),
-    awaited: Object.keys(parseBaseline(cells.baseline) ?? {}),
+    ownCounts: parseBaseline(cells.baseline),
 }));
 const workloads_VOLUMES = (0,query/* query */.P)(['persistentvolumes'], {
     name: '.metadata.name',
@@ -45226,11 +45280,9 @@ function relabel(servers, pod, labels) {
 
 
 
-
 const TAKEOVER_MANAGER = `${patch_node/* FIELD_MANAGER */.vy}-takeover`;
 const cordon_FIELDS = {
     name: '.metadata.name',
-    labels: '.metadata.labels',
     ready: READY_FIELD,
     unschedulable: '.spec.unschedulable',
     run: (0,table/* annotationField */.MX)(CORDON),
@@ -45250,7 +45302,6 @@ function nodeQuery(node) {
             cordon: isCordoned ? owner : 'none',
             isAnnotated,
             takenOut: mark && { ...mark, keepsCordon: mark.keepsCordon || isAnnotationStale(managers, TAKEN_OUT) },
-            isServer: (0,node_changes/* hasServerLabel */.o6)((0,query/* json */.Pq)(cells.labels, {})),
             taints: (parseTaints(cells.taints) ?? []).map(taints/* formatTaint */.eh),
         };
     });
@@ -45322,68 +45373,6 @@ function listRebuilds({ volumes }, node) {
 var gained_taints = __webpack_require__(97133);
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/kubectl/api-outage.js
 var api_outage = __webpack_require__(18810);
-// EXTERNAL MODULE: ./lib/core/state/pods/baseline.js
-var pods_baseline = __webpack_require__(70459);
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/baseline.js
-
-
-
-
-
-
-
-
-
-
-const PODS = podQuery();
-const REPLICA_SETS = (0,query/* query */.P)(['replicasets.apps', '--all-namespaces'], { ...NAME_FIELDS, owners: '.metadata.ownerReferences', replicas: '.spec.replicas' }, ({ owners, replicas, ...name }) => ({
-    ...name,
-    controller: parseController(owners),
-    replicas: Number(replicas),
-}));
-const PODS_AND_NODES = (0,query/* combine */.kg)({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
-function parsePodsAndNodes(result) {
-    const lists = PODS_AND_NODES.parse(result);
-    if (lists.kind === 'unknown')
-        return lists;
-    const { Pod: pods, ReplicaSet: replicaSets, Node: nodes } = lists.value;
-    return (0,known/* known */.eO)({ pods, replicaSets, nodes });
-}
-async function readPods(servers) {
-    return parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
-}
-function baselineQuery(node) {
-    const fields = {
-        name: '.metadata.name',
-        baseline: (0,table/* annotationField */.MX)(BASELINE),
-        before: (0,table/* annotationField */.MX)(BEFORE_RESTART),
-    };
-    return (0,query/* query */.P)((0,table/* selectNode */.XL)(node), fields, ({ baseline, before }) => parseBaseline(baseline) ?? (before === '' ? null : {}));
-}
-function storeBaseline(servers, node, baseline) {
-    const annotations = baseline === null ? CLEAR_RESTART_ANNOTATIONS : { [BASELINE]: JSON.stringify(baseline) };
-    return (0,patch_node/* annotateNode */.LT)(servers, node, annotations);
-}
-async function recordBaseline(servers, node, options, becomesServer = false) {
-    const stored = baselineQuery(node);
-    const selected = runnerQuery(options.runnerSelector);
-    const result = await (0,api_outage/* despiteOutage */.E1)(options, async () => {
-        const results = await servers.run([stored, PODS_AND_NODES, selected]);
-        const earlier = stored.parse(results[0]);
-        const snapshot = parsePodsAndNodes(results[1]);
-        if (earlier.kind === 'unknown')
-            return (0,step_result/* failed */.g)(earlier.why);
-        if (snapshot.kind === 'unknown')
-            return (0,step_result/* failed */.g)(snapshot.why);
-        const startsServer = becomesServer || snapshot.value.nodes.some(({ name, labels }) => name === node && (0,node_changes/* hasServerLabel */.o6)(labels));
-        const runners = (0,known/* valueOr */.dd)(selected.parse(results[2]), []);
-        const floor = { ...Object.fromEntries(options.recovered), ...earlier.value[0] };
-        const baseline = (0,pods_baseline/* computeBaseline */.bL)(snapshot.value, { node, startsServer, runners, now: options.clock() }, floor);
-        return Object.keys(baseline).length === 0 ? step_result.OK : storeBaseline(servers, node, baseline);
-    });
-    return result.ok ? step_result.OK : (0,step_result/* failed */.g)(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/blocked-by-cordon.js
 
 
@@ -45407,6 +45396,366 @@ async function admitPods(servers, node, pods) {
         return { args: (0,kubectl_kubectl/* mergePatch */.bW)(['pod', name, `--namespace=${namespace}`], patch) };
     });
     await servers.run(calls);
+}
+
+// EXTERNAL MODULE: ./lib/core/operations/step.js
+var step = __webpack_require__(79098);
+// EXTERNAL MODULE: ./lib/core/operations/restart-record.js
+var restart_record = __webpack_require__(66619);
+// EXTERNAL MODULE: ./lib/core/state/observed/last-applied-record.js
+var last_applied_record = __webpack_require__(53208);
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/last-applied-record.js
+
+
+
+
+
+const last_applied_record_RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
+const WITHOUT_FORMAT_1_KEYS = { started: null, begun: null, group: null, identity: null };
+function record(servers, isManaged, options, pending = last_applied_record/* NO_PENDING_WORK */.MU) {
+    const data = { ...WITHOUT_FORMAT_1_KEYS, ...options.record, run: options.run, pending: formatPending(pending) };
+    return (0,api_outage/* despiteOutage */.E1)(options, () => isManaged ? patchOrCreate(servers, data) : servers.execute(['delete', ...last_applied_record_RECORD, '--ignore-not-found']));
+}
+function recordPending(servers, pending, options) {
+    return (0,api_outage/* despiteOutage */.E1)(options, () => patchOrCreate(servers, { pending: formatPending(pending) }));
+}
+function recordMaintenance(servers, maintenance, options, { haltedUpgrade, wayBack } = {}) {
+    const data = {
+        maintenance: maintenance && JSON.stringify(maintenance),
+        ...(haltedUpgrade !== undefined && { haltedUpgrade }),
+        ...(wayBack !== undefined && { wayBack: JSON.stringify(wayBack) }),
+    };
+    return (0,api_outage/* despiteOutage */.E1)(options, () => patch(servers, data));
+}
+async function patchOrCreate(servers, data) {
+    const patched = await patch(servers, data);
+    if (patched.ok || !patched.reason.includes('(NotFound)'))
+        return patched;
+    const metadata = { name: 'fleet-role', namespace: 'kube-system' };
+    await servers.run([(0,kubectl_kubectl/* create */.vt)({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
+    return patch(servers, data);
+}
+function patch(servers, data) {
+    return servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(last_applied_record_RECORD, { data }));
+}
+function formatPending(pending) {
+    return (0,last_applied_record/* isSameWork */.cq)(pending, last_applied_record/* NO_PENDING_WORK */.MU) ? null : JSON.stringify(pending);
+}
+function parseRecord(commit = '', repository = '', pendingText = '', maintenanceText = '', haltedUpgrade = '', wayBackText = '') {
+    if (commit === '')
+        return (0,known/* known */.eO)(null);
+    const pending = pendingText === '' ? undefined : parsePending(pendingText);
+    const maintenance = maintenanceText === '' ? undefined : parseMaintenance(maintenanceText);
+    const wayBack = wayBackText === '' ? undefined : parseWayBack(wayBackText);
+    if (!(0,last_applied_record/* isCommit */.WM)(commit) || repository === '' || pending === null || maintenance === null || wayBack === null) {
+        return (0,known/* unknown */.L5)('the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it');
+    }
+    let parsed = { commit, repository };
+    if (pending !== undefined)
+        parsed = { ...parsed, pending };
+    if (maintenance !== undefined)
+        parsed = { ...parsed, maintenance };
+    if (haltedUpgrade !== '')
+        parsed = { ...parsed, haltedUpgrade };
+    if (wayBack !== undefined)
+        parsed = { ...parsed, wayBack };
+    return (0,known/* known */.eO)(parsed);
+}
+function parseWayBack(text) {
+    try {
+        const { release, backup, savedAt } = JSON.parse(text);
+        const isValid = isText(release) && (backup === null || isText(backup)) && Number.isFinite(savedAt ?? 0);
+        return isValid ? { release, backup, savedAt } : null;
+    }
+    catch {
+        return null;
+    }
+}
+function parsePending(text) {
+    try {
+        const { commits, latest, unverified, deferred, removed } = JSON.parse(text);
+        const isValid = [commits, unverified, deferred].every(Array.isArray) &&
+            (latest === null || (0,last_applied_record/* isCommit */.WM)(latest)) &&
+            [...commits, ...removed.map(({ commit }) => commit)].every(last_applied_record/* isCommit */.WM) &&
+            [...unverified, ...deferred, ...removed.map(({ host }) => host)].every((name) => typeof name === 'string');
+        return isValid ? { commits, latest, unverified, deferred, removed } : null;
+    }
+    catch {
+        return null;
+    }
+}
+function parseMaintenance(text) {
+    try {
+        const stored = JSON.parse(text);
+        const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } = stored;
+        const { allowsUnchanged, onlyOutdated, commit, unchanged } = stored;
+        const isValid = restart_record/* MAINTENANCE_MODES */.l.includes(mode) &&
+            typeof usesCommand === 'boolean' &&
+            [clusters, pending, finished, unchanged ?? []].every((names) => names.every(isText)) &&
+            [host, target, snapshot].every((each) => each === null || isText(each)) &&
+            hasValidActiveHost(stored);
+        if (!isValid)
+            return null;
+        let parsed = { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active };
+        if (allowsUnchanged === true)
+            parsed = { ...parsed, allowsUnchanged };
+        if (onlyOutdated === true)
+            parsed = { ...parsed, onlyOutdated };
+        if (isText(commit))
+            parsed = { ...parsed, commit };
+        if (unchanged)
+            parsed = { ...parsed, unchanged };
+        return parsed;
+    }
+    catch {
+        return null;
+    }
+}
+function hasValidActiveHost({ active, pending }) {
+    if (active === null)
+        return true;
+    const hasValidDeadline = active.deadline === null || new Date(active.deadline).getTime() === active.deadline;
+    return pending.includes(active.host) && isText(active.instance) && hasValidDeadline;
+}
+function isText(value) {
+    return typeof value === 'string';
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/baseline.js
+
+
+
+
+
+
+
+const EXPIRY_DAYS = 14;
+function ownCountsQuery(node) {
+    const fields = {
+        name: '.metadata.name',
+        baseline: (0,table/* annotationField */.MX)(BASELINE),
+        before: (0,table/* annotationField */.MX)(BEFORE_RESTART),
+    };
+    return (0,query/* query */.P)((0,table/* selectNode */.XL)(node), fields, ({ baseline, before }) => parseBaseline(baseline) ?? (before === '' ? null : {}));
+}
+function storeOwnCounts(servers, node, counts) {
+    const annotations = counts === null ? CLEAR_RESTART_ANNOTATIONS : { [BASELINE]: JSON.stringify(counts) };
+    return (0,patch_node/* annotateNode */.LT)(servers, node, annotations);
+}
+const UPGRADE_BASELINE = (0,query/* query */.P)(['configmaps', '--namespace=kube-system', '--field-selector=metadata.name=fleet-role'], { name: '.metadata.name', baseline: '.data.baseline' }, ({ baseline }) => baseline);
+async function readUpgradeBaseline(servers, now) {
+    const stored = await (0,query/* runQuery */.GB)(servers, UPGRADE_BASELINE);
+    if (stored.kind === 'unknown')
+        return stored;
+    try {
+        const { release, savedAt, ready, revisions } = JSON.parse(stored.value[0] ?? '');
+        const isCurrent = now - savedAt < EXPIRY_DAYS * 86_400_000;
+        const counts = parseBaseline(JSON.stringify(ready)) ?? {};
+        return (0,known/* known */.eO)(isCurrent ? { release: String(release), ready: counts, revisions: [...revisions] } : null);
+    }
+    catch {
+        return (0,known/* known */.eO)(null);
+    }
+}
+async function storeUpgradeBaseline(servers, baseline, savedAt) {
+    const data = { baseline: baseline && JSON.stringify({ ...baseline, savedAt }) };
+    const args = ['patch', ...last_applied_record_RECORD, '--type=merge', '--patch-file=/dev/stdin'];
+    const [result] = await servers.run([{ args, input: JSON.stringify({ data }) }]);
+    return result === undefined || result.kind === 'ok' ? step_result.OK : (0,step_result/* failed */.g)(result.why);
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/desired-replicas.js
+
+
+
+const RESOURCES = new Map([
+    ['Deployment', 'deployments.apps'],
+    ['ReplicaSet', 'replicasets.apps'],
+    ['StatefulSet', 'statefulsets.apps'],
+    ['DaemonSet', 'daemonsets.apps'],
+    ['Node', 'nodes'],
+]);
+const desired_replicas_FIELDS = {
+    ...NAME_FIELDS,
+    deleted: '.metadata.deletionTimestamp',
+    generation: '.metadata.generation',
+    observed: '.status.observedGeneration',
+    ready: '.status.readyReplicas',
+    replicas: '.spec.replicas',
+    daemons: '.status.desiredNumberScheduled',
+    completed: '.status.completionTime',
+    finished: '.status.finishedAt',
+    phase: '.status.phase',
+};
+const parseCount = (cell) => (/^\d+$/.test(cell) ? Number(cell) : null);
+function desiredReplicasQuery(kind) {
+    const hasStatus = ({ observed }) => kind === 'Deployment' && observed !== '';
+    return (0,query/* query */.P)([RESOURCES.get(kind) ?? kind, '--all-namespaces'], desired_replicas_FIELDS, (cells) => ({
+        namespace: cells.namespace,
+        name: cells.name,
+        replicas: parseCount(cells.replicas),
+        daemons: parseCount(cells.daemons),
+        isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
+        ready: hasStatus(cells) ? Number(cells.ready) : null,
+        isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
+    }));
+}
+async function readDesiredReplicas(servers, workloads) {
+    const byKind = Map.groupBy(workloads, ({ kind }) => kind);
+    const lists = [...byKind].map(([kind, own]) => ({ ...desiredReplicasQuery(kind), own }));
+    const results = lists.length === 0 ? [] : await servers.run(lists);
+    return lists.flatMap(({ own, ...request }, index) => {
+        const listed = (0,query/* parseIfInstalled */.Pe)(request, results[index]);
+        return own.map((workload) => {
+            if (listed.kind === 'unknown')
+                return [workload, listed];
+            const object = listed.value.find(({ namespace, name }) => name === workload.name && ['', workload.namespace].includes(namespace));
+            return [workload, (0,known/* known */.eO)(object ?? null)];
+        });
+    });
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/compare-workloads.js
+
+
+
+
+
+
+
+
+
+
+
+const REPLICA_SETS = (0,query/* query */.P)(['replicasets.apps', '--all-namespaces'], { ...NAME_FIELDS, owners: '.metadata.ownerReferences', replicas: '.spec.replicas' }, ({ owners, replicas, ...name }) => ({
+    ...name,
+    controller: parseController(owners),
+    replicas: Number(replicas),
+}));
+const PODS_AND_NODES = (0,query/* combine */.kg)({ Pod: podQuery(), ReplicaSet: REPLICA_SETS, Node: NODES });
+async function readPods(servers) {
+    const lists = PODS_AND_NODES.parse((await servers.run([PODS_AND_NODES]))[0]);
+    if (lists.kind === 'unknown')
+        return lists;
+    const { Pod: pods, ReplicaSet: replicaSets, Node: nodes } = lists.value;
+    return (0,known/* known */.eO)({ pods, replicaSets, nodes });
+}
+async function observeDamage(servers, upgraded, now) {
+    const [stored, snapshot] = await Promise.all([readUpgradeBaseline(servers, now), readPods(servers)]);
+    if (snapshot.kind === 'unknown')
+        return null;
+    const baseline = (0,known/* valueOr */.dd)(stored, null);
+    const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, upgraded, snapshot.value, now);
+    return { release: baseline?.release ?? null, shortfalls };
+}
+async function resumeBaseline(servers, turn, options) {
+    if (!options.workloads.mayResume(turn))
+        return step_result.OK;
+    return (0,api_outage/* despiteOutage */.E1)(options, async () => {
+        const stored = await readUpgradeBaseline(servers, options.clock());
+        if (stored.kind === 'unknown')
+            return (0,step_result/* failed */.g)(`Could not read the ConfigMap kube-system/fleet-role: ${stored.why}`);
+        options.workloads.resume(stored.value, turn);
+        return step_result.OK;
+    });
+}
+class WorkloadWait {
+    snapshot = null;
+    #shortfalls = null;
+    #excused = new Set();
+    #servers;
+    #own;
+    #rules;
+    #turn;
+    #options;
+    constructor(servers, own, rules, turn, options) {
+        this.#servers = servers;
+        this.#own = own;
+        this.#rules = rules;
+        this.#turn = turn;
+        this.#options = options;
+    }
+    async check(isTolerated) {
+        const { workloads, progress } = this.#options;
+        this.#shortfalls = null;
+        const read = await readPods(this.#servers);
+        if (read.kind === 'unknown')
+            return (0,step_result/* failed */.g)(`Could not list the pods: ${read.why}`);
+        this.snapshot = read.value;
+        const comparison = { ...read.value, ...this.#rules, unrepaired: this.#turn.unrepaired };
+        const doubts = await readDesiredReplicas(this.#servers, workloads.listDoubts(this.#own, comparison, this.#turn));
+        this.#shortfalls = findShortfalls(doubts, comparison).filter(({ workload }) => !this.#excused.has(workload));
+        const shortfalls = this.#shortfalls.filter(({ workload, isCrashing }) => isCrashing || !isTolerated(workload));
+        if (shortfalls.length === 0)
+            return step_result.OK;
+        const names = (0,pods_workloads/* listObjects */.L)(shortfalls.map(({ text }) => text));
+        progress(`Waiting for ${names}.`);
+        return { ok: false, reason: `These workloads are less ready than before: ${names}`, shortfalls };
+    }
+    async awaitReturn(mayEnd = () => false) {
+        const [failures, returned] = [new Map(), new Set()];
+        let checks = 0;
+        const check = async () => {
+            const result = await this.check((workload) => returned.has(workload));
+            if (this.#shortfalls === null)
+                return result;
+            checks++;
+            const failing = new Set(this.#shortfalls.map(({ workload }) => workload));
+            for (const workload of failures.keys())
+                if (!failing.has(workload))
+                    returned.add(workload);
+            for (const workload of failing)
+                failures.set(workload, (failures.get(workload) ?? 0) + 1);
+            return mayEnd() ? step_result.OK : result;
+        };
+        const waitOnce = () => (0,poll/* poll */.wt)(this.#options.stepTimeoutSeconds, this.#options, check);
+        const isOnly = (result, test) => !result.ok && result.shortfalls?.every(test) === true;
+        let result = await waitOnce();
+        if (isOnly(result, ({ workload }) => failures.get(workload) !== checks))
+            result = await waitOnce();
+        if (!isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode))
+            return result;
+        for (const { workload } of this.#shortfalls ?? [])
+            this.#excused.add(workload);
+        return step_result.OK;
+    }
+}
+
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/record-baseline.js
+
+
+
+
+
+
+
+
+async function recordBaseline(servers, node, options, turn = step/* NO_TURN */.CS) {
+    const { workloads, clock } = options;
+    const storedBefore = JSON.stringify(workloads.stored);
+    const wait = new WorkloadWait(servers, {}, { node: '' }, turn, options);
+    let compared = await resumeBaseline(servers, turn, options);
+    if (compared.ok && turn !== step/* NO_TURN */.CS && !turn.isOverridden && !workloads.isEmpty)
+        compared = await wait.awaitReturn();
+    if (!compared.ok)
+        return compared;
+    const [annotation, selected] = [ownCountsQuery(node), runnerQuery(options.runnerSelector)];
+    const recorded = await (0,api_outage/* despiteOutage */.E1)(options, async () => {
+        const snapshot = wait.snapshot ? (0,known/* known */.eO)(wait.snapshot) : await readPods(servers);
+        const results = await servers.run([annotation, selected]);
+        const earlier = annotation.parse(results[0]);
+        if (earlier.kind === 'unknown')
+            return (0,step_result/* failed */.g)(earlier.why);
+        if (snapshot.kind === 'unknown')
+            return (0,step_result/* failed */.g)(snapshot.why);
+        const runners = (0,known/* valueOr */.dd)(selected.parse(results[1]), []);
+        const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
+        const needsSaving = turn.release !== '' && JSON.stringify(workloads.stored) !== storedBefore;
+        const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : step_result.OK;
+        const counts = maxCounts(earlier.value[0] ?? {}, own);
+        return saved.ok && Object.keys(counts).length > 0 ? storeOwnCounts(servers, node, counts) : saved;
+    });
+    return recorded.ok ? step_result.OK : (0,step_result/* failed */.g)(`Could not record which workloads of ${node} are ready: ${recorded.reason}.`);
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/drain/eviction.js
@@ -45668,7 +46017,7 @@ async function returnToService(servers, node, options, keepsBaseline = false) {
 
 
 const WORKFLOW_POLL_SECONDS = 5;
-const workflow_pods_PODS = podQuery(`--selector=${pods_workloads/* WORKFLOW_LABEL */.FC}`);
+const PODS = podQuery(`--selector=${pods_workloads/* WORKFLOW_LABEL */.FC}`);
 const RUNNING = (0,query/* query */.P)(['pods', '--all-namespaces', '--field-selector=status.phase=Running'], NAME_FIELDS, pods_workloads/* keyOf */.TN);
 const workflow_pods_NODES = (0,query/* query */.P)(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
 async function awaitWorkflowPods(servers, node, options) {
@@ -45707,7 +46056,7 @@ async function awaitWorkflowPods(servers, node, options) {
     return result ?? (0,step_result/* failed */.g)('The run was cancelled during the drain.');
 }
 async function listWorkflowPods(servers, own) {
-    const pods = await (0,query/* runQuery */.GB)(servers, workflow_pods_PODS);
+    const pods = await (0,query/* runQuery */.GB)(servers, PODS);
     if (pods.kind === 'unknown')
         return pods;
     const running = pods.value.filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod) && !own.includes(pod.name) && !own.includes(pod.labels[pods_workloads/* WORKFLOW_LABEL */.FC] ?? ''));
@@ -45782,7 +46131,7 @@ async function drain(servers, node, mode, options) {
         : (0,step_result/* failed */.g)(`Could not cordon ${node}: ${cordoned.reason}.`);
     let result = drained;
     if (!drained.ok)
-        result = await undoDrain(servers, node, state, drained.reason, options);
+        result = { ...drained, reason: await undoDrain(servers, node, state, drained.reason, options) };
     else if (mode.takesCordon && state.cordon === 'foreign')
         result = await adoptCordon(servers, node, options.run);
     const { deletedPods } = nodeDrain;
@@ -45794,13 +46143,13 @@ async function drain(servers, node, mode, options) {
 async function undoDrain(servers, node, before, reason, options) {
     if (before.cordon !== 'none') {
         await endHandover(servers, await (0,query/* runQuery */.GB)(servers, DNS_PODS));
-        return (0,step_result/* failed */.g)(reason);
+        return reason;
     }
     const uncordoned = await returnToService(servers, node, options);
     const status = uncordoned.ok
         ? 'The node was uncordoned.'
         : `The node may still be cordoned (${uncordoned.reason}). Run ${(0,quoting/* quoteWords */.AD)('kubectl', 'uncordon', node)}.`;
-    return (0,step_result/* failed */.g)(`${reason} ${status}`);
+    return `${reason} ${status}`;
 }
 function onNode(node) {
     return `--field-selector=spec.nodeName=${node}`;
@@ -45952,7 +46301,7 @@ class NodeDrain {
             const around = { ...view, budgets: [], otherNodes: otherNodes.value };
             movesDns = dnsPods.some((pod) => (0,pods_fate/* decideFate */.fG)(pod, mode, around).kind === 'evicted');
         }
-        const recorded = await this.#recordBaseline(pods, state);
+        const recorded = await recordBaseline(this.#servers, this.#node, this.#options, mode.turn);
         const prepared = recorded.ok && movesDns ? await this.#dns.beforeEviction() : recorded;
         if (!prepared.ok)
             return prepared;
@@ -45970,12 +46319,6 @@ class NodeDrain {
     }
     get #workSeconds() {
         return Math.max(this.#options.drainTimeoutSeconds, this.#options.stepTimeoutSeconds);
-    }
-    async #recordBaseline(pods, { isServer }) {
-        const { becomesServer } = this.#mode;
-        const countsOtherNodes = isServer || becomesServer || this.#options.recovered.size > 0;
-        const isNeeded = countsOtherNodes || pods.some((pod) => pod.ready && pod.controller !== null);
-        return isNeeded ? recordBaseline(this.#servers, this.#node, this.#options, becomesServer) : step_result.OK;
     }
     #awaitJobs(pods) {
         const { drainTimeoutSeconds } = this.#options;
@@ -46063,127 +46406,6 @@ const SERVER_ANNOTATIONS = [
     `${ETCD_PREFIX}s3-snapshots-timestamp`,
     'k3s.io/encryption-config-hash',
 ];
-
-// EXTERNAL MODULE: ./lib/core/operations/restart-record.js
-var restart_record = __webpack_require__(66619);
-// EXTERNAL MODULE: ./lib/core/state/observed/last-applied-record.js
-var last_applied_record = __webpack_require__(53208);
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/last-applied-record.js
-
-
-
-
-
-const last_applied_record_RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
-const WITHOUT_FORMAT_1_KEYS = { started: null, begun: null, group: null, identity: null };
-function record(servers, isManaged, options, pending = last_applied_record/* NO_PENDING_WORK */.MU) {
-    const data = { ...WITHOUT_FORMAT_1_KEYS, ...options.record, run: options.run, pending: formatPending(pending) };
-    return (0,api_outage/* despiteOutage */.E1)(options, () => isManaged ? patchOrCreate(servers, data) : servers.execute(['delete', ...last_applied_record_RECORD, '--ignore-not-found']));
-}
-function recordPending(servers, pending, options) {
-    return (0,api_outage/* despiteOutage */.E1)(options, () => patchOrCreate(servers, { pending: formatPending(pending) }));
-}
-function recordMaintenance(servers, maintenance, options, { haltedUpgrade, wayBack } = {}) {
-    const data = {
-        maintenance: maintenance && JSON.stringify(maintenance),
-        ...(haltedUpgrade !== undefined && { haltedUpgrade }),
-        ...(wayBack !== undefined && { wayBack: JSON.stringify(wayBack) }),
-    };
-    return (0,api_outage/* despiteOutage */.E1)(options, () => patch(servers, data));
-}
-async function patchOrCreate(servers, data) {
-    const patched = await patch(servers, data);
-    if (patched.ok || !patched.reason.includes('(NotFound)'))
-        return patched;
-    const metadata = { name: 'fleet-role', namespace: 'kube-system' };
-    await servers.run([(0,kubectl_kubectl/* create */.vt)({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
-    return patch(servers, data);
-}
-function patch(servers, data) {
-    return servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(last_applied_record_RECORD, { data }));
-}
-function formatPending(pending) {
-    return (0,last_applied_record/* isSameWork */.cq)(pending, last_applied_record/* NO_PENDING_WORK */.MU) ? null : JSON.stringify(pending);
-}
-function parseRecord(commit = '', repository = '', pendingText = '', maintenanceText = '', haltedUpgrade = '', wayBackText = '') {
-    if (commit === '')
-        return (0,known/* known */.eO)(null);
-    const pending = pendingText === '' ? undefined : parsePending(pendingText);
-    const maintenance = maintenanceText === '' ? undefined : parseMaintenance(maintenanceText);
-    const wayBack = wayBackText === '' ? undefined : parseWayBack(wayBackText);
-    if (!(0,last_applied_record/* isCommit */.WM)(commit) || repository === '' || pending === null || maintenance === null || wayBack === null) {
-        return (0,known/* unknown */.L5)('the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it');
-    }
-    let parsed = { commit, repository };
-    if (pending !== undefined)
-        parsed = { ...parsed, pending };
-    if (maintenance !== undefined)
-        parsed = { ...parsed, maintenance };
-    if (haltedUpgrade !== '')
-        parsed = { ...parsed, haltedUpgrade };
-    if (wayBack !== undefined)
-        parsed = { ...parsed, wayBack };
-    return (0,known/* known */.eO)(parsed);
-}
-function parseWayBack(text) {
-    try {
-        const { release, backup, savedAt } = JSON.parse(text);
-        const isValid = isText(release) && (backup === null || isText(backup)) && Number.isFinite(savedAt ?? 0);
-        return isValid ? { release, backup, savedAt } : null;
-    }
-    catch {
-        return null;
-    }
-}
-function parsePending(text) {
-    try {
-        const { commits, latest, unverified, deferred, removed } = JSON.parse(text);
-        const isValid = [commits, unverified, deferred].every(Array.isArray) &&
-            (latest === null || (0,last_applied_record/* isCommit */.WM)(latest)) &&
-            [...commits, ...removed.map(({ commit }) => commit)].every(last_applied_record/* isCommit */.WM) &&
-            [...unverified, ...deferred, ...removed.map(({ host }) => host)].every((name) => typeof name === 'string');
-        return isValid ? { commits, latest, unverified, deferred, removed } : null;
-    }
-    catch {
-        return null;
-    }
-}
-function parseMaintenance(text) {
-    try {
-        const stored = JSON.parse(text);
-        const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } = stored;
-        const { allowsUnchanged, onlyOutdated, commit, unchanged } = stored;
-        const isValid = restart_record/* MAINTENANCE_MODES */.l.includes(mode) &&
-            typeof usesCommand === 'boolean' &&
-            [clusters, pending, finished, unchanged ?? []].every((names) => names.every(isText)) &&
-            [host, target, snapshot].every((each) => each === null || isText(each)) &&
-            hasValidActiveHost(stored);
-        if (!isValid)
-            return null;
-        let parsed = { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active };
-        if (allowsUnchanged === true)
-            parsed = { ...parsed, allowsUnchanged };
-        if (onlyOutdated === true)
-            parsed = { ...parsed, onlyOutdated };
-        if (isText(commit))
-            parsed = { ...parsed, commit };
-        if (unchanged)
-            parsed = { ...parsed, unchanged };
-        return parsed;
-    }
-    catch {
-        return null;
-    }
-}
-function hasValidActiveHost({ active, pending }) {
-    if (active === null)
-        return true;
-    const hasValidDeadline = active.deadline === null || new Date(active.deadline).getTime() === active.deadline;
-    return pending.includes(active.host) && isText(active.instance) && hasValidDeadline;
-}
-function isText(value) {
-    return typeof value === 'string';
-}
 
 // EXTERNAL MODULE: ./lib/core/state/observed/cluster.js
 var cluster = __webpack_require__(55532);
@@ -46728,57 +46950,74 @@ async function recordNodeBeforeRestart(servers, node, observed) {
     return (0,patch_node/* annotateNode */.LT)(servers, node, { [BEFORE_RESTART]: JSON.stringify(before) });
 }
 
-// EXTERNAL MODULE: ./lib/core/state/pods/finished-nodes.js
-var finished_nodes = __webpack_require__(44134);
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/desired-replicas.js
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/trial-pod.js
 
 
 
-const RESOURCES = new Map([
-    ['Deployment', 'deployments.apps'],
-    ['ReplicaSet', 'replicasets.apps'],
-    ['StatefulSet', 'statefulsets.apps'],
-    ['DaemonSet', 'daemonsets.apps'],
-    ['Node', 'nodes'],
-]);
-const desired_replicas_FIELDS = {
-    ...NAME_FIELDS,
-    deleted: '.metadata.deletionTimestamp',
-    generation: '.metadata.generation',
-    observed: '.status.observedGeneration',
-    ready: '.status.readyReplicas',
-    replicas: '.spec.replicas',
-    daemons: '.status.desiredNumberScheduled',
-    completed: '.status.completionTime',
-    finished: '.status.finishedAt',
-    phase: '.status.phase',
-};
-const parseCount = (cell) => (/^\d+$/.test(cell) ? Number(cell) : null);
-function desiredReplicasQuery(kind) {
-    const hasStatus = ({ observed }) => kind === 'Deployment' && observed !== '';
-    return (0,query/* query */.P)([RESOURCES.get(kind) ?? kind, '--all-namespaces'], desired_replicas_FIELDS, (cells) => ({
-        namespace: cells.namespace,
-        name: cells.name,
-        replicas: parseCount(cells.replicas),
-        daemons: parseCount(cells.daemons),
-        isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
-        ready: hasStatus(cells) ? Number(cells.ready) : null,
-        isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
-    }));
-}
-async function readDesiredReplicas(servers, workloads) {
-    const byKind = Map.groupBy(workloads, ({ kind }) => kind);
-    const lists = [...byKind].map(([kind, own]) => ({ ...desiredReplicasQuery(kind), own }));
-    const results = lists.length === 0 ? [] : await servers.run(lists);
-    return lists.flatMap(({ parse, own }, index) => {
-        const listed = parse(results[index]);
-        return own.map((workload) => {
-            if (listed.kind === 'unknown')
-                return [workload, listed];
-            const object = listed.value.find(({ namespace, name }) => name === workload.name && ['', workload.namespace].includes(namespace));
-            return [workload, (0,known/* known */.eO)(object ?? null)];
-        });
+
+
+
+
+
+
+
+
+const LABEL = 'fleet-role/trial';
+const IN_NAMESPACE = `--namespace=${pods_workloads/* SYSTEM_NAMESPACE */.eG}`;
+const SILENCE_SECONDS = 60;
+async function startTrialPod(servers, node, options) {
+    const id = (0,external_node_crypto_.randomUUID)();
+    const [created] = await servers.run([(0,kubectl_kubectl/* create */.vt)(buildJob(id, node, options.stepTimeoutSeconds + SILENCE_SECONDS))]);
+    if (created?.kind !== 'ok')
+        return step_result.OK;
+    const silenceEndsAt = (0,running_time/* runningTime */.XX)(options) + Math.min(SILENCE_SECONDS, options.stepTimeoutSeconds) * 1000;
+    let error = '';
+    const result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, async () => {
+        const [pod] = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, podQuery(`--selector=${LABEL}=${id}`)), []);
+        if (pod && (!(0,pods_workloads/* isActivePod */.OV)(pod) || !['', 'ContainerCreating'].includes(pod.waitingReason)))
+            return step_result.OK;
+        if (pod)
+            error = (await readSandboxError(servers, pod.uid)) || error;
+        if (error === '' && (0,running_time/* runningTime */.XX)(options) >= silenceEndsAt)
+            return step_result.OK;
+        options.progress(`Waiting for ${node} to start a pod.`);
+        return (0,step_result/* failed */.g)(`${node} cannot start a pod on its new release. The kubelet reports: ${error}`);
     });
+    await servers.execute(['delete', 'jobs.batch,pods', IN_NAMESPACE, `--selector=${LABEL}`, '--wait=false']);
+    return result;
+}
+async function readSandboxError(servers, uid) {
+    const selector = `--field-selector=involvedObject.uid=${uid},reason=FailedCreatePodSandBox`;
+    const [events] = await servers.run([{ args: ['get', 'events', IN_NAMESPACE, selector, (0,table/* table */.tp)(['.message'])] }]);
+    return events?.kind === 'ok' ? (0,remote_output/* oneLine */.TN)(events.text.split('\n', 1).join()) : '';
+}
+function buildJob(id, nodeName, activeDeadlineSeconds) {
+    const labels = { [LABEL]: id };
+    const securityContext = {
+        runAsNonRoot: true,
+        allowPrivilegeEscalation: false,
+        capabilities: { drop: ['ALL'] },
+        seccompProfile: { type: 'RuntimeDefault' },
+    };
+    const spec = {
+        nodeName,
+        restartPolicy: 'Never',
+        terminationGracePeriodSeconds: 0,
+        automountServiceAccountToken: false,
+        tolerations: [{ operator: 'Exists' }],
+        containers: [{ name: 'trial', image: 'fleet-role.invalid/trial', imagePullPolicy: 'Never', securityContext }],
+    };
+    return {
+        apiVersion: 'batch/v1',
+        kind: 'Job',
+        metadata: { name: `fleet-role-trial-${id.slice(0, 8)}`, namespace: pods_workloads/* SYSTEM_NAMESPACE */.eG, labels },
+        spec: {
+            activeDeadlineSeconds,
+            backoffLimit: 0,
+            ttlSecondsAfterFinished: 0,
+            template: { metadata: { labels }, spec },
+        },
+    };
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/await-workloads.js
@@ -46792,68 +47031,70 @@ async function readDesiredReplicas(servers, workloads) {
 
 
 
-const NO_TURN = { finished: [], unrepaired: [], hasNewRelease: false };
+
 const TRIAL_SECONDS = 60;
 const TRIAL_POLL_SECONDS = 10;
 async function awaitWorkloads(servers, node, step, options) {
-    const { ifUnready, takenOut, turn = NO_TURN } = step;
-    const { recovered, seenReady } = options;
-    const mayPostpone = turn.unrepaired.length > 0 && !turn.hasNewRelease;
-    const patienceEndsAt = (0,running_time/* runningTime */.XX)(options) + TRIAL_SECONDS * 1000;
-    let baseline;
-    let last = { result: step_result.OK };
-    const check = async () => {
-        if (baseline === undefined) {
-            const stored = await (0,query/* runQuery */.GB)(servers, baselineQuery(node));
-            if (stored.kind === 'unknown')
-                return (0,step_result/* failed */.g)(`Could not read the Node ${node}: ${stored.why}`);
-            baseline = stored.value[0] ?? null;
-        }
-        if (ifUnready === 'skips' || (baseline === null && Object.keys(seenReady).length === 0))
-            return step_result.OK;
-        last = await checkWorkloads(servers, node, step, baseline ?? {}, options);
-        const isReleaseAtWork = mayPostpone && last.snapshot?.pods.some((pod) => isFailingOn(pod, turn.unrepaired));
-        return isReleaseAtWork && (0,running_time/* runningTime */.XX)(options) >= patienceEndsAt ? step_result.OK : last.result;
-    };
-    let result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, check);
-    if (mayPostpone && !result.ok && result.hasTimedOut)
-        result = step_result.OK;
-    if (result.ok && ifUnready === 'fails' && step.turn && last.snapshot) {
-        const needsTrial = rememberPods(node, turn, { ...baseline, ...seenReady }, last.snapshot, options);
-        if (needsTrial)
-            result = await holdTrial(check, options);
-        if (!result.ok)
-            options.trials.clear();
-    }
-    recovered.clear();
-    if (result.ok && ifUnready === 'fails') {
-        for (const [key, count] of Object.entries(baseline ?? {}))
-            if ((0,pods_baseline/* isSystemDeployment */.zy)(key) || turn.unrepaired.length > 0)
-                recovered.set(key, count);
-    }
-    if (!result.ok && last.failedPods)
-        await storeBaseline(servers, node, { ...baseline, ...last.failedPods });
-    const isRestartFinished = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
-    if (!baseline || !isRestartFinished || takenOut === 'this')
+    const { ifUnready, takenOut } = step;
+    let own = null;
+    let result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, async () => {
+        const stored = await (0,query/* runQuery */.GB)(servers, ownCountsQuery(node));
+        if (stored.kind === 'unknown')
+            return (0,step_result/* failed */.g)(`Could not read the Node ${node}: ${stored.why}`);
+        own = stored.value[0] ?? null;
+        return step_result.OK;
+    });
+    if (result.ok && ifUnready !== 'skips')
+        result = await awaitTurn(servers, node, own ?? {}, step, options);
+    const shortfalls = (!result.ok && result.shortfalls) || [];
+    const isTurnFinished = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
+    if (isTurnFinished)
+        options.workloads.postpone(shortfalls);
+    else
+        options.workloads.forgetTrials();
+    if (!isTurnFinished && shortfalls.length > 0)
+        await storeOwnCounts(servers, node, maxCounts(own ?? {}, ...shortfalls.map(({ counts }) => counts)));
+    if (own === null || !isTurnFinished || takenOut === 'this')
         return result;
-    const removed = await (0,api_outage/* despiteOutage */.E1)(options, () => storeBaseline(servers, node, null));
+    const removed = await (0,api_outage/* despiteOutage */.E1)(options, () => storeOwnCounts(servers, node, null));
     return removed.ok ? result : removed;
 }
-const isFailingOn = (pod, nodes) => nodes.includes(pod.node) && (0,pods_workloads/* isActivePod */.OV)(pod) && !pod.ready;
-function rememberPods(node, { finished, hasNewRelease }, known, snapshot, { seenReady, trials }) {
-    const groups = (0,finished_nodes/* groupPodsOnNodes */.Y_)(snapshot, [...finished, node]);
-    Object.assign(seenReady, (0,finished_nodes/* countReadyOnNodes */.BH)(groups, known));
-    if (!hasNewRelease || Object.keys(known).length === 0)
-        return false;
-    const due = (0,finished_nodes/* listTrials */.uO)(groups, known, node, snapshot).filter((each) => !trials.has(each));
-    for (const each of due)
-        trials.add(each);
-    return due.length > 0;
+async function awaitTurn(servers, node, own, { ifUnready, acceptsStranded, takenOut, isRemoval, staysCordoned, turn = step/* NO_TURN */.CS }, options) {
+    const { workloads } = options;
+    const triesNode = ifUnready === 'fails' && workloads.beginsTrialOfNode(turn);
+    let result = await resumeBaseline(servers, turn, options);
+    if (result.ok && triesNode)
+        result = await startTrialPod(servers, node, options);
+    if (!result.ok || (workloads.isEmpty && Object.keys(own).length === 0))
+        return result;
+    const rules = {
+        node,
+        skipsPodsNotAdmitted: acceptsStranded ?? ifUnready === 'warns',
+        skipsRejected: takenOut !== undefined,
+        needsOnePod: isRemoval === true && !acceptsStranded,
+        staysCordoned: staysCordoned ?? takenOut === 'this',
+    };
+    const wait = new WorkloadWait(servers, own, rules, turn, options);
+    if (turn.unrepaired.length > 0 && turn.upgradedRole === null)
+        return awaitOnWayBack(wait, turn, options);
+    result = await wait.awaitReturn();
+    if (!result.ok || ifUnready !== 'fails' || wait.snapshot === null)
+        return result;
+    if (!workloads.beginsTrialOfMovedPods(turn, wait.snapshot) && !triesNode)
+        return result;
+    result = await holdTrial(wait, options);
+    return result.ok ? wait.awaitReturn() : result;
 }
-async function holdTrial(check, options) {
+async function awaitOnWayBack(wait, { unrepaired }, options) {
+    const patienceEndsAt = (0,running_time/* runningTime */.XX)(options) + TRIAL_SECONDS * 1000;
+    const isBroken = (pod) => unrepaired.includes(pod.node) && (0,pods_workloads/* isActivePod */.OV)(pod) && !pod.ready;
+    const result = await wait.awaitReturn(() => (0,running_time/* runningTime */.XX)(options) >= patienceEndsAt && wait.snapshot?.pods.some(isBroken) === true);
+    return !result.ok && result.hasTimedOut ? step_result.OK : result;
+}
+async function holdTrial(wait, options) {
     let [steadySeconds, lastFailure] = [-TRIAL_POLL_SECONDS, step_result.OK];
     const checkSteady = async () => {
-        const result = await check();
+        const result = await wait.check(() => true);
         steadySeconds = result.ok ? steadySeconds + TRIAL_POLL_SECONDS : -TRIAL_POLL_SECONDS;
         if (steadySeconds >= TRIAL_SECONDS)
             return step_result.OK;
@@ -46865,35 +47106,12 @@ async function holdTrial(check, options) {
     };
     return (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, checkSteady, () => TRIAL_POLL_SECONDS);
 }
-async function checkWorkloads(servers, node, { ifUnready, acceptsStranded, takenOut, staysCordoned, turn = NO_TURN }, baseline, { seenReady, progress }) {
-    const read = await readPods(servers);
-    if (read.kind === 'unknown')
-        return { result: (0,step_result/* failed */.g)(`Could not list the pods: ${read.why}`) };
-    const snapshot = read.value;
-    const wait = {
-        ...snapshot,
-        node,
-        skipsPodsNotAdmitted: acceptsStranded ?? ifUnready === 'warns',
-        skipsRejected: takenOut !== undefined,
-        staysCordoned: staysCordoned ?? takenOut === 'this',
-        unrepaired: turn.unrepaired,
-    };
-    const workloads = await readDesiredReplicas(servers, (0,pods_baseline/* findShortfalls */.yP)(baseline, node, snapshot));
-    const unready = workloads.flatMap(([workload, desired]) => {
-        if (desired.kind === 'unknown')
-            return `${workload.key} (it could not be read: ${desired.why})`;
-        return (0,pods_baseline/* describeShortfall */.Po)(workload, desired.value, wait) ?? [];
-    });
-    const seen = ifUnready === 'fails' ? { ...baseline, ...seenReady } : {};
-    const failedPods = (0,finished_nodes/* findFailedPods */.pt)(snapshot, turn.finished, seen);
-    const names = (0,finished_nodes/* describeFailures */.ng)(failedPods, unready);
-    if (names.length === 0)
-        return { result: step_result.OK, snapshot };
-    progress(`Waiting for ${(0,pods_workloads/* listObjects */.L)(names)}.`);
-    const result = (0,step_result/* failed */.g)(`These workloads are less ready than before ${node} was changed: ${(0,pods_workloads/* listObjects */.L)(names)}`);
-    if (failedPods.length === 0)
-        return { result, snapshot };
-    return { result, snapshot, failedPods: Object.fromEntries(failedPods.map(({ key, before }) => [key, before])) };
+async function awaitBaseline(servers, options, turn = step/* NO_TURN */.CS) {
+    const { workloads } = options;
+    const resumed = await resumeBaseline(servers, turn, options);
+    if (!resumed.ok || workloads.isEmpty)
+        return resumed;
+    return new WorkloadWait(servers, turn === step/* NO_TURN */.CS ? workloads.overdue : {}, { node: '' }, turn, options).awaitReturn();
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/execute-step.js
@@ -47073,12 +47291,16 @@ var role_controller = __webpack_require__(87946);
 
 
 
+
+
+
+
 function createClusterApi(connect, options) {
     const lockLoss = new AbortController();
     const watches = new Watches(options);
     let lock = null;
     const kubectlOf = (host) => guardWrites(connect(host), async () => lock?.confirmAfterSleep() ?? step_result.OK);
-    const stepOptions = { ...options, recovered: new Map(), seenReady: {}, trials: new Set() };
+    const stepOptions = { ...options, workloads: new WorkloadWatch() };
     const serversOf = (hosts) => new Servers(() => hosts.map(kubectlOf));
     return {
         observe: (server, topics) => observeServer(kubectlOf(server), topics),
@@ -47095,7 +47317,10 @@ function createClusterApi(connect, options) {
         record: (through, isManaged, pending) => record(serversOf(through), isManaged, options, pending),
         recordPending: (through, pending) => recordPending(serversOf(through), pending, options),
         recordMaintenance: (through, maintenance, history) => recordMaintenance(serversOf(through), maintenance, options, history),
-        recordBaseline: (through, node) => recordBaseline(serversOf(through), node, stepOptions),
+        recordBaseline: (through, node, turn) => recordBaseline(serversOf(through), node, stepOptions, turn),
+        awaitBaseline: (through, turn) => awaitBaseline(serversOf(through), stepOptions, turn),
+        discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null, options.clock()),
+        observeDamage: (through, upgraded) => observeDamage(serversOf(through), upgraded, options.clock()),
         reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
         lockLoss: lockLoss.signal,
         async acquire(through, resetAt) {
@@ -48709,7 +48934,7 @@ function findCommonBase(clusters) {
 
 /***/ }),
 
-/***/ 56584:
+/***/ 80842:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -48837,8 +49062,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 125 modules
-var clients = __webpack_require__(46711);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 131 modules
+var clients = __webpack_require__(77921);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js
@@ -48934,6 +49159,81 @@ var roll_back = __webpack_require__(39026);
 var simulate_run = __webpack_require__(33185);
 // EXTERNAL MODULE: ./lib/core/preflight/scope.js + 2 modules
 var preflight_scope = __webpack_require__(38500);
+// EXTERNAL MODULE: ./lib/core/state/restart/overridable-checks.js
+var overridable_checks = __webpack_require__(53412);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
+var progress = __webpack_require__(32491);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
+var bad_release = __webpack_require__(40488);
+;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/unready-workloads.js
+
+
+
+
+
+
+const DESCRIBE_POD = '"kubectl describe pod" shows why a pod is not ready.';
+function failForWorkloads(result, { facts, notes }) {
+    if (result.ok || !result.hasTimedOut)
+        return result;
+    const command = (0,preflight_scope/* commandOf */.Nl)(facts.state);
+    const goOn = command
+        ? `run ${(0,operations_remedy/* quoteCommands */.PH)({ ...command, ignorePreflight: (0,option_names/* withIgnoredChecks */.Mt)('workloads') })}`
+        : `add ${(0,option_names/* formatIgnoreOption */.bz)('workloads')}`;
+    const { shortfalls } = result;
+    if (shortfalls === undefined)
+        return { ...result, reason: `${result.reason} To continue regardless, ${goOn}.` };
+    const found = facts.state.intent.maintenance && (0,bad_release/* findBadRelease */.Kv)(facts, { release: null, shortfalls });
+    if (found)
+        notes.push({ code: 'bad-release', message: found.wayBack, hosts: found.hosts });
+    const advice = `${DESCRIBE_POD} The cause may be unrelated to this run. To continue regardless, ${goOn}.`;
+    return { ...result, reason: `${result.reason} ${advice}` };
+}
+function describeUnready({ reason, shortfalls }, hosts, { state }) {
+    const note = { code: 'workloads-not-ready', message: `${reason} ${DESCRIBE_POD}`, hosts };
+    if ((0,overridable_checks/* ignoresCheck */.Y)(state.intent, 'workloads'))
+        return note;
+    const names = shortfalls?.map(({ workload }) => workload);
+    const failure = names
+        ? `${(0,lists/* formatList */.ki)(names)} ${names.length === 1 ? 'has' : 'have'} not recovered`
+        : 'the workloads could not be checked';
+    return { ...note, failure: `The change is complete, but ${failure}.` };
+}
+
+;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/close-baseline.js
+
+
+
+
+async function closeBaseline(run) {
+    const { view, lock, options } = run;
+    const facts = view.facts();
+    if (!lock.isHeld || !facts.members.isApiUp)
+        return;
+    if (view.policy.recordsOutcome)
+        return compareAtEnd(run);
+    const hasNodeToChange = facts.hosts.some((host) => host.isInService && ((0,progress/* runsOlderVersion */.BE)(host) || (0,progress/* runsNewerVersion */.iM)(host)));
+    const hasUpgradeEnded = command_properties/* COMMANDS */.Lo[facts.state.intent.mode].upgrades && !(0,progress/* hasUnfinishedUpgrade */.k2)(facts) && !hasNodeToChange;
+    if (hasUpgradeEnded)
+        await options.cluster.discardBaseline(facts.members.apiServers);
+}
+async function compareAtEnd({ view, steps, notes, options }) {
+    const facts = view.facts();
+    const earlier = notes.filter(({ code }) => code === 'workloads-not-ready');
+    const isLastWaitEnough = earlier.length === 0 && steps.started.at(-1)?.action === 'await-workloads';
+    if (isLastWaitEnough || (0,overridable_checks/* ignoresCheck */.Y)(facts.state.intent, 'workloads'))
+        return;
+    const result = await options.cluster.awaitBaseline(facts.members.apiServers);
+    if (!result.ok && !result.hasTimedOut)
+        return;
+    for (const note of earlier)
+        notes.splice(notes.indexOf(note), 1);
+    if (!result.ok)
+        notes.push(describeUnready(result, [...new Set(earlier.flatMap(({ hosts }) => hosts))], facts));
+}
+
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
 ;// CONCATENATED MODULE: ./lib/core/plan/etcd/watched-servers.js
@@ -49205,8 +49505,6 @@ function staysAgent({ desiredRole, isMember }) {
 
 // EXTERNAL MODULE: ./lib/adapters/os/wait.js
 var wait = __webpack_require__(95070);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/operations/step.js
 var operations_step = __webpack_require__(79098);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
@@ -49227,7 +49525,7 @@ function needsAuthorization(step) {
 function takesServerDown(step) {
     if (step.action === 'write-role')
         return step.role === 'nobody' || step.role === 'agent';
-    if ((0,operations_step/* stopsIdleService */.B)(step))
+    if ((0,operations_step/* stopsIdleService */.B3)(step))
         return false;
     return (0,step_properties/* stopsService */.Zm)(step) && 'role' in step && step.role === 'server';
 }
@@ -49733,7 +50031,7 @@ function findStoppedHosts(executed, isCancelled) {
     const hosts = new Set();
     for (const step of executed) {
         const mayHaveActed = step.state === 'done' || isCancelled;
-        const interruptsK3s = ((0,step_properties/* endsK3s */.Qq)(step) || (0,step_properties/* startsService */.xv)(step)) && !(0,operations_step/* stopsIdleService */.B)(step);
+        const interruptsK3s = ((0,step_properties/* endsK3s */.Qq)(step) || (0,step_properties/* startsService */.xv)(step)) && !(0,operations_step/* stopsIdleService */.B3)(step);
         if (interruptsK3s && mayHaveActed)
             hosts.add(step.host);
         const showsReadiness = step.action === 'await-ready' || step.action === 'uncordon';
@@ -50030,8 +50328,6 @@ async function releaseLock({ lock, outcome }) {
 
 // EXTERNAL MODULE: ./lib/core/plan/apply/pending-work.js
 var pending_work = __webpack_require__(37025);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/beginning.js
-var beginning = __webpack_require__(6948);
 // EXTERNAL MODULE: ./lib/engine/reconcile/clients.js
 var reconcile_clients = __webpack_require__(25417);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
@@ -50065,8 +50361,6 @@ function mayRecordNewBackup(facts) {
     return isRestart || (0,way_back/* canGoBackFromNow */.uu)(facts);
 }
 
-// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
-var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/state/volumes.js
 var volumes = __webpack_require__(13890);
 // EXTERNAL MODULE: ./lib/core/diagnosis/views/blockers.js
@@ -50281,6 +50575,7 @@ async function storeMaintenance(planned, host, { facts, clients, backups }, hist
 
 
 
+
 const DEADLINE_POLL_SECONDS = 5;
 function executeRunnerStep(step, host, context) {
     switch (step.action) {
@@ -50295,8 +50590,18 @@ function executeRunnerStep(step, host, context) {
             return storeMaintenance(record, host, context, { haltedUpgrade, wayBack });
         }
         case 'end-maintenance':
-            return storeMaintenance(null, host, context, { haltedUpgrade: (0,progress/* formatHalted */.eW)(context.facts, step.halts) });
+            return endMaintenance(step.halts, host, context);
     }
+}
+async function endMaintenance(halts, host, context) {
+    const { facts, clients } = context;
+    const turn = (0,progress/* describeTurn */.FX)(facts);
+    if (halts === undefined && turn !== undefined && !turn.isOverridden) {
+        const compared = await clients.cluster.awaitBaseline(facts.members.apiServers, turn);
+        if (!compared.ok)
+            return failForWorkloads(compared, context);
+    }
+    return storeMaintenance(null, host, context, { haltedUpgrade: (0,progress/* formatHalted */.eW)(facts, halts) });
 }
 async function awaitDeadline(deadline, context) {
     const { clock, sleep } = context.clients;
@@ -50398,7 +50703,9 @@ async function recordBaselineIfNotDrained(step, host, context) {
     const { nodeName } = host.host;
     if (!(0,step_properties/* restartsService */.qM)(step) || host.did('drain') || !host.isInService || nodeName === null)
         return step_result.OK;
-    return context.clients.cluster.recordBaseline(apiServersFor(context.facts, host.name), nodeName);
+    const { facts, clients } = context;
+    const result = await clients.cluster.recordBaseline(apiServersFor(facts, host.name), nodeName, (0,progress/* describeTurn */.FX)(facts, host));
+    return failForWorkloads(result, context);
 }
 function dispatch(step, host, context) {
     if ((0,step_properties/* isRunnerStep */.zZ)(step))
@@ -50493,17 +50800,22 @@ async function executeThroughApi(step, host, context) {
         context.taintsAtDrain.set(step.host, result.taints);
     if (result.ok || !result.hasTimedOut)
         return result;
-    if (step.action === 'await-workloads')
-        return reportUnreadyWorkloads(step, result.reason, context);
+    if (step.action === 'await-workloads' && step.ifUnready === 'warns') {
+        context.notes.push(describeUnready(result, [step.host], facts));
+        return step_result.OK;
+    }
+    if (step.action === 'await-workloads' || step.action === 'drain')
+        return failForWorkloads(result, context);
     const cause = await findCauseOfTimeout(step, context);
     return (0,step_result/* failed */.g)(`${result.reason} ${cause}`);
 }
 function inContext(step, facts, host) {
+    if (step.action === 'drain')
+        return { ...step, turn: (0,progress/* describeTurn */.FX)(facts, host) };
     if (step.action !== 'await-workloads' && step.action !== 'take-out')
         return step;
     const marked = host.isMember && (0,collection_override/* takesPartInController */.hU)(host.host) ? { ...step, marksRestart: true } : step;
-    const turn = (0,progress/* describeTurn */.FX)(facts, host);
-    return turn && marked.action === 'await-workloads' ? { ...marked, turn } : marked;
+    return marked.action === 'await-workloads' ? { ...marked, turn: (0,progress/* describeTurn */.FX)(facts, host) } : marked;
 }
 function describePods({ host, pods }, result) {
     const notes = [];
@@ -50517,15 +50829,6 @@ function describePods({ host, pods }, result) {
         notes.push({ code: 'pods-deleted', message, hosts: [host] });
     }
     return notes;
-}
-function reportUnreadyWorkloads(step, reason, { notes }) {
-    const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
-    if (step.ifUnready === 'fails') {
-        const override = `To continue regardless, add ${(0,option_names/* formatIgnoreOption */.bz)('workloads')}.`;
-        return { ok: false, reason: `${message} ${override}`, hasTimedOut: true };
-    }
-    notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
-    return step_result.OK;
 }
 async function findCauseOfTimeout(step, { facts, clients }) {
     const { desired, intent, observed } = facts.state;
@@ -50552,8 +50855,8 @@ async function saveSnapshot(server, context) {
     return step_result.OK;
 }
 
-// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 5 modules
-var next_steps = __webpack_require__(46284);
+// EXTERNAL MODULE: ./lib/core/plan/next-steps.js + 12 modules
+var next_steps = __webpack_require__(83021);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(32541);
 // EXTERNAL MODULE: ./lib/core/state/observed/last-applied-record.js
@@ -50659,9 +50962,7 @@ async function recordHaltedUpgrade(run, upgrade) {
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     const failedInRepair = facts.state.intent.maintenance === undefined ? upgrade?.release : undefined;
     const hasFinishedNodeFailed = record?.active === null && (0,progress/* findFailedNode */.zu)(facts) !== undefined;
-    const isRecheck = ({ action, host }) => action === 'await-workloads' && host !== record?.active?.host;
-    const havePodsFailed = (0,maintenance_progress/* ownMaintenance */.wI)(facts) !== null && run.outcome.failures.some((each) => each.kind === 'step' && isRecheck(each.step));
-    const failedLater = hasFinishedNodeFailed || havePodsFailed ? (record?.target ?? null) : null;
+    const failedLater = hasFinishedNodeFailed ? (record?.target ?? null) : null;
     const failed = failedInRepair ?? failedLater;
     if (failed === null || !(await lock.verifyOrAbort()).ok)
         return;
@@ -50716,7 +51017,6 @@ function failUnlessWritten({ outcome }, result, attempt) {
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/execute-batch.js
-
 
 
 
@@ -50806,11 +51106,6 @@ async function executeStepsOfHost(run, batch, host, steps) {
             break;
         if (!result.ok && (await hasAgentGoneOffline(run, step))) {
             run.steps.discard(running);
-            const server = (0,beginning/* anyServerName */.pU)(run.view.facts());
-            const why = 'The pods on the finished nodes must still be ready.';
-            await executeStepsOfHost(run, batch, server, [
-                { action: 'await-workloads', ifUnready: 'fails', host: server, why },
-            ]);
             break;
         }
         run.steps.finish(running, result);
@@ -50944,7 +51239,9 @@ async function uncordonAbandonedNodes(run) {
     const isCancelled = options.signal.aborted;
     const abandoned = listNodesToUncordon(view.factsAfterSteps(), steps.started, isCancelled);
     await (0,reconcile_clients/* hostLimit */.e)(options).map(abandoned, async ({ name }) => {
-        const step = { action: 'uncordon', host: name, why: 'The run ends without finishing this node.' };
+        let step = { action: 'uncordon', host: name, why: 'The run ends without finishing this node.' };
+        if (steps.started.findLast(({ host }) => host === name)?.action === 'await-workloads')
+            step = { ...step, precedesWait: true };
         const result = await executeStep(step, createStepContext(run, new Map()));
         steps.addCleanupStep(step, result);
         if (!result.ok)
@@ -51295,6 +51592,7 @@ function collectNotes({ steps, view, notes }) {
 
 
 
+
 const REFUSAL_POLL_MILLISECONDS = 5000;
 async function applyCluster(first, options) {
     const run = createRun(first, options, (change) => reportProgress(run, change));
@@ -51421,6 +51719,8 @@ async function finish(run, formerAgents) {
         await recordHaltedUpgrade(run, failed);
     if (view.policy.describesNodes && outcome.ending !== 'finished')
         noteNodeStates(run);
+    if (outcome.ending === 'finished')
+        await closeBaseline(run);
     await noteRemainingWork(run);
     return failed;
 }
@@ -51878,15 +52178,16 @@ var stale_commit = __webpack_require__(2031);
 var plan_inputs = __webpack_require__(52394);
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/possible-restarts.js
 var possible_restarts = __webpack_require__(81042);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
-var bad_release = __webpack_require__(40488);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(51549);
 // EXTERNAL MODULE: ./lib/engine/reconcile/lost-hosts/replacements.js
 var replacements = __webpack_require__(41397);
+// EXTERNAL MODULE: ./lib/engine/reconcile/observe/damage.js
+var damage = __webpack_require__(47869);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/exit-lines.js
 var exit_lines = __webpack_require__(85330);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/drift/check-drift.js
+
 
 
 
@@ -51919,9 +52220,7 @@ async function checkDrift(first, history, clients) {
     plan = { ...plan, notes, unconfirmed: (0,plan_plan/* findUnconfirmedHosts */.tQ)(factsAtHead) };
     if (clients === undefined)
         return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
-    const hasSuspects = (0,bad_release/* listSuspectHosts */.v)(factsAtHead).length > 0 && facts.members.isApiUp;
-    const workloads = hasSuspects ? await clients.cluster.observeWorkloads(facts.members.apiServers) : null;
-    const badRelease = (0,bad_release/* badReleaseNotes */.q)(factsAtHead, workloads);
+    const badRelease = (0,bad_release/* badReleaseNotes */.qL)(factsAtHead, await (0,damage/* readDamage */.S)(factsAtHead, clients));
     if (badRelease.length > 0)
         plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
     const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
@@ -53175,8 +53474,8 @@ var settings_settings = __webpack_require__(19633);
 var progress_progress = __webpack_require__(95175);
 // EXTERNAL MODULE: ./lib/engine/commands/progress/progress-log.js
 var progress_log = __webpack_require__(36213);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 64 modules
-var dispatch = __webpack_require__(56584);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/dispatch.js + 66 modules
+var dispatch = __webpack_require__(80842);
 // EXTERNAL MODULE: ./lib/adapters/git/refs.js
 var refs = __webpack_require__(17949);
 // EXTERNAL MODULE: ./lib/core/report/verdict.js
@@ -53970,7 +54269,7 @@ class Progress {
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46711);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77921);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96128);
 
 
@@ -54866,6 +55165,22 @@ async function findReplacements(assessment, clients, latest) {
 
 /***/ }),
 
+/***/ 47869:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   S: () => (/* binding */ readDamage)
+/* harmony export */ });
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32491);
+
+async function readDamage(facts, { cluster }) {
+    const nodes = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .listSuspectHosts */ .vh)(facts).flatMap(({ host }) => host.nodeName ?? []);
+    return nodes.length > 0 && facts.members.isApiUp ? cluster.observeDamage(facts.members.apiServers, nodes) : null;
+}
+
+
+/***/ }),
+
 /***/ 85330:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -55372,6 +55687,8 @@ var apply_and_upgrade = __webpack_require__(90727);
 var plan_plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(22672);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
+var bad_release = __webpack_require__(40488);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
 var check = __webpack_require__(7063);
 // EXTERNAL MODULE: ./lib/core/preflight/client-endpoints.js
@@ -55416,7 +55733,7 @@ var node_changes = __webpack_require__(39316);
 
 
 
-const ENDS_ALL_PODS = { waits: false, pods: 'must-leave', overrides: step/* DRAIN_CHECKS */.r };
+const ENDS_ALL_PODS = { waits: false, pods: 'must-leave', overrides: step/* DRAIN_CHECKS */.rm };
 function buildDisruptions(workloads, targets, changes, waits, now) {
     const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(workloads.runners.kind === 'known' ? workloads.runners.value : []);
     const clusterPods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
@@ -56608,6 +56925,8 @@ var assess = __webpack_require__(10431);
 var certificate_names = __webpack_require__(84146);
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/reachability.js
 var reachability = __webpack_require__(21928);
+// EXTERNAL MODULE: ./lib/engine/reconcile/observe/damage.js
+var observe_damage = __webpack_require__(47869);
 // EXTERNAL MODULE: ./lib/adapters/os/wait.js
 var wait = __webpack_require__(95070);
 // EXTERNAL MODULE: ./lib/engine/reconcile/clients.js
@@ -56713,6 +57032,8 @@ async function checkStorage(scope, workloads, clients) {
 
 
 
+
+
 async function planWithPreflight(assessment, clients) {
     const plan = (0,assess/* planAssessed */.nZ)(assessment);
     if (!plan.cluster.valid)
@@ -56734,7 +57055,8 @@ function isFullyBlocked({ preflight }) {
 async function runPreflight(scope, clients, { builds = false } = {}) {
     if (!scope.facts.members.isApiUp)
         return check/* NOT_RUN */.OG;
-    const maintenanceResults = (0,node_operations/* checkNodeOperation */.a)(scope);
+    const damage = (0,bad_release/* spreadsRelease */.or)(scope.facts, scope.changing) ? await (0,observe_damage/* readDamage */.S)(scope.facts, clients) : null;
+    const maintenanceResults = [...(0,node_operations/* checkNodeOperation */.a)(scope), ...(0,bad_release/* checkRelease */.me)(scope.facts, scope.changing, damage)];
     const isRefused = (0,check/* isBlocked */.lT)({ ran: true, results: (0,evaluate/* decideOutcomes */.M)(scope, maintenanceResults) });
     const mayBuild = builds && (!isRefused || scope.hostsAllowedToRepair.length > 0);
     const [nodeResults, nameResults] = await Promise.all([
@@ -57360,8 +57682,8 @@ function checkRoleVolumes({ hosts }) {
 function checkInactiveGuards(facts) {
     return (0,views_status/* diagnoseCluster */.lw)(facts, 'adoption');
 }
-function checkUnfinishedMaintenance(facts, { workloads }) {
-    const badRelease = (0,bad_release/* badReleaseNotes */.q)(facts, workloads);
+function checkUnfinishedMaintenance(facts, { damage = null }) {
+    const badRelease = (0,bad_release/* badReleaseNotes */.qL)(facts, damage);
     if (badRelease.length > 0)
         return badRelease.map(fault/* errorFromNotice */.rn);
     return (0,unfinished/* maintenanceNotes */.PL)(facts).map((note) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromNotice */.rn)(note)));
@@ -57951,6 +58273,8 @@ function withEnablingFirst(problem) {
 var lost_hosts_replacements = __webpack_require__(11210);
 // EXTERNAL MODULE: ./lib/engine/reconcile/clients.js
 var reconcile_clients = __webpack_require__(25417);
+// EXTERNAL MODULE: ./lib/engine/reconcile/observe/damage.js
+var observe_damage = __webpack_require__(47869);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/exit-lines.js
 var exit_lines = __webpack_require__(85330);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/leaderless.js
@@ -58005,23 +58329,25 @@ var shared_queries = __webpack_require__(65578);
 
 
 
+
 async function readHealth(assess, clients, { checksCandidates = false } = {}) {
     const { assessment, datastores: probed } = await (0,leaderless/* assessWithDatastores */.P)(assess, clients);
     const { input, intent, observed } = assessment;
     const facts = new state_facts/* Facts */.A((0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed }));
     const shared = (0,shared_queries/* withSharedQueries */.E)(clients, facts);
     const checks = checksCandidates ? (0,reconcile_status_candidates/* startCandidateChecks */.J)(facts, shared) : null;
-    const [{ lock, now }, versions, keys, volumes, candidates, workloads, exitLines] = await Promise.all([
+    const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines] = await Promise.all([
         read_status_readLock(facts, clients),
         readVersionsWithoutNode(facts, clients),
         readLeftoverKeys(facts, clients),
         readLeftoverVolumes(facts, clients, checks),
         checks?.candidates,
         readWorkloads(facts, shared),
+        (0,observe_damage/* readDamage */.S)(facts, clients),
         (0,exit_lines/* readExitLines */.q)(facts, clients),
     ]);
     const databases = await inspectDatabases(facts, probed, clients);
-    const evidence = { ...databases, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
+    const evidence = { ...databases, versions, keys, volumes, workloads, damage, lock, now, runsOn: intent.runsOn };
     const replacements = candidates && (0,lost_hosts_replacements/* chooseReplacements */.B)(facts, candidates);
     const state = (0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed: { ...observed, replacements, exitLines } });
     const { status, apply } = evaluateStatus(input, state, evidence, candidates ?? []);

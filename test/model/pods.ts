@@ -29,6 +29,10 @@ export class Pods extends FakeCluster {
   /** The error with which a node's kubelet fails to create the sandbox of a Job's pod. */
   sandboxErrorOn = (_node: string): string | undefined => undefined;
   admitsPods = true;
+  /** Called whenever the present run waits. */
+  duringRun = (): void => {};
+  /** The present run has been killed, so no call of it reaches the API. */
+  isRunDead = false;
   readonly #jobStarts = new Map<string, number>();
   readonly controllers: (() => void)[] = [];
   readonly #isUp: Record<string, () => boolean> = {};
@@ -47,6 +51,7 @@ export class Pods extends FakeCluster {
     this.put('configmaps', { metadata: { name: 'fleet-role', namespace: 'kube-system' } });
     // The in-memory API has no custom resources. An operator's object declares no `replicas`.
     this.intercept = (command, respond) => {
+      if (this.isRunDead) return { kind: 'unreachable', why: 'killed' };
       const owner = /^get (?:Cluster|InstanceManager)\.\S+/.test(command);
       if (owner) return { kind: 'ok', text: '' };
       const result = respond();
@@ -94,7 +99,7 @@ export class Pods extends FakeCluster {
   }
 
   /** A volume that only this node can use. Returns the pod's reference to it. */
-  #claim(name: string, node: string, driver: Driver): object {
+  claim(name: string, node: string, driver: Driver): object {
     const nodeSelectorTerms = [{ matchExpressions: [{ key: HOSTNAME, operator: 'In', values: [node] }] }];
     const source = driver === 'local-path' ? { local: { path: `/storage/${name}` } } : { csi: { driver } };
     const spec = {
@@ -114,7 +119,7 @@ export class Pods extends FakeCluster {
   /** A Deployment with one replica. With a `volume`, it cannot move. */
   deploy(app: string, first: string, { volume }: { volume?: Driver } = {}): void {
     const namespace = 'apps';
-    const volumes = volume && [this.#claim(app, first, volume)];
+    const volumes = volume && [this.claim(app, first, volume)];
     if (volume === 'driver.longhorn.io') this.#longhornApps.push(app);
     const owner = (kind: string) => [{ apiVersion: 'apps/v1', kind, name: app, controller: true }];
     const metadata = { name: app, namespace };
@@ -151,7 +156,7 @@ export class Pods extends FakeCluster {
   database(app: string, ...nodes: readonly string[]): void {
     const ownerReferences = [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', name: app, controller: true }];
     const names = nodes.map((_, index) => `${app}-${index + 1}`);
-    const claims = names.map((name, index) => this.#claim(name, nodes[index], 'local-path'));
+    const claims = names.map((name, index) => this.claim(name, nodes[index], 'local-path'));
     let [primary, settledAt] = [0, 0];
     const control = () => {
       const standby = names.findIndex((name, index) => this.isReady(name) && !this.isCordoned(nodes[index]));
@@ -228,12 +233,14 @@ export class Pods extends FakeCluster {
   }
 
   #connect(simulation: Simulation): void {
+    [this.isRunDead, this.duringRun] = [false, () => {}];
     this.#follow(simulation.state);
     const factory = vi.mocked(clusterModule.createClusterApi);
     const model = factory(undefined as never, undefined as never);
     const sleep = async (milliseconds: number) => {
       simulation.now += milliseconds;
       this.pass(milliseconds / 1000);
+      this.duringRun();
     };
     factory.mockImplementation((_, options) => {
       const real = createClusterApi(this.kubectlOn, { ...options, sleep, clock: () => Date.now() });

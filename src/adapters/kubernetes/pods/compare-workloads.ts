@@ -65,6 +65,8 @@ export class WorkloadWait {
   /** As of the last check that could list the pods. */
   snapshot: PodSnapshot | null = null;
   #shortfalls: readonly Shortfall[] | null = null;
+  /** The workloads that have had their time, but may only be waiting for an absent node. */
+  readonly #excused = new Set<string>();
   readonly #servers: Servers;
   readonly #own: Counts;
   readonly #rules: Omit<Comparison, keyof PodSnapshot>;
@@ -94,7 +96,7 @@ export class WorkloadWait {
     this.snapshot = read.value;
     const comparison = { ...read.value, ...this.#rules, unrepaired: this.#turn.unrepaired };
     const doubts = await readDesiredReplicas(this.#servers, workloads.listDoubts(this.#own, comparison, this.#turn));
-    this.#shortfalls = findShortfalls(doubts, comparison);
+    this.#shortfalls = findShortfalls(doubts, comparison).filter(({ workload }) => !this.#excused.has(workload));
     const shortfalls = this.#shortfalls.filter(({ workload, isCrashing }) => isCrashing || !isTolerated(workload));
     if (shortfalls.length === 0) return OK;
     const names = listObjects(shortfalls.map(({ text }) => text));
@@ -121,6 +123,8 @@ export class WorkloadWait {
     let result = await waitOnce();
     // A workload that has failed only while the run waited for another has not had its time yet.
     if (isOnly(result, ({ workload }) => failures.get(workload) !== checks)) result = await waitOnce();
-    return isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode) ? OK : result;
+    if (!isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) return result;
+    for (const { workload } of this.#shortfalls ?? []) this.#excused.add(workload);
+    return OK;
   }
 }

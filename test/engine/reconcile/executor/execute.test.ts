@@ -46,7 +46,7 @@ describe.each([
 ])('the snapshot of %s', (text, stays) => {
   const change = text.split(' ');
   const disruptive = (log: readonly string[]) =>
-    log.filter((line) => !/^(lock|drain|uncordon|write-join-url)/.test(line));
+    log.filter((line) => !/^(lock|drain|await-workloads|uncordon|write-join-url)/.test(line));
 
   test('finishes on a server that stays before any host is fenced, and is reported', async () => {
     const { log, plan } = await applyToModel(change);

@@ -8,7 +8,7 @@ import { withIgnoredChecks } from '#core/messages/option-names.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Note } from '#core/operations/refusal.js';
 import { MANUAL, quoteCommands } from '#core/operations/remedy.js';
-import type { CheckResult } from '#core/preflight/check.js';
+import { type CheckResult, createResultBuilder } from '#core/preflight/check.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import type { Damage } from '#core/state/pods/comparison.js';
@@ -88,8 +88,6 @@ export function checkRelease(
 ): readonly CheckResult[] {
   const found = findBadRelease(facts, damage);
   if (found === null || !changing.some((host) => targetVersionOf(host) === found.release)) return [];
-  const { cause: evidence } = found;
-  return [
-    { code: 'workloads', status: 'failure', hosts: [], evidence, fix: advise(facts, found), namesOverride: true },
-  ];
+  const result = createResultBuilder('workloads')('failure', [], found.cause, advise(facts, found));
+  return [{ ...result, namesOverride: true }];
 }

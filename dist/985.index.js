@@ -16937,6 +16937,7 @@ const NO_TURN = {
     upgradedRole: null,
     release: '',
     releases: [],
+    outgoingReleases: [],
     isOverridden: false,
 };
 function stopsIdleService(step) {
@@ -30993,7 +30994,8 @@ function describeInterruption(report, invocation) {
     const plan = findStoppedPlan(clusters, failure);
     const hasFailed = !report.cancelled && failure !== undefined && plan !== undefined;
     const logNotes = hasFailed ? plan.notes.filter(({ code, brief }) => code === 'k3s-log' && brief) : [];
-    const host = failure?.host ?? logNotes[0]?.hosts[0];
+    const isBetweenTurns = plan?.failedUpgrade === undefined && plan?.notes.some(({ code }) => code === 'bad-release');
+    const host = isBetweenTurns ? undefined : (failure?.host ?? logNotes[0]?.hosts[0]);
     const logNote = logNotes.find(({ hosts }) => hosts[0] === host);
     const opening = hasFailed ? describeWhatFailed(report, plan, host) : (0,unfinished_run/* describeCancellation */.vk)(report);
     const cause = logNote?.brief ?? (failure && (0,sentences/* sentence */.em)(failure.reason ?? failure.cause));
@@ -37118,6 +37120,7 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   FO: () => (/* binding */ targetVersionOf),
 /* harmony export */   FX: () => (/* binding */ describeTurn),
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
+/* harmony export */   Lb: () => (/* binding */ runsOtherVersion),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   Pj: () => (/* binding */ isDown),
 /* harmony export */   SL: () => (/* binding */ findNodeAwaitingWorkloads),
@@ -37264,24 +37267,31 @@ function listSuspectHosts(facts) {
     const isUnfinished = (version) => isHalted(facts, version) || (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target) || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(oldest, version);
     return working.filter((host) => !host.isCordonedByUs && (runsNewerVersion(host) || isUnfinished(host.nodeVersion)));
 }
+function runsOtherVersion(host) {
+    return runsOlderVersion(host) || runsNewerVersion(host);
+}
 function describeTurn(facts, host) {
     const { intent } = facts.state;
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .ownMaintenance */ .wI)(facts);
     if (record === null && !host?.entry.isOutOfTurn)
         return undefined;
-    const [finished, pending] = [new Set(record?.finished), new Set(record?.target ? record.pending : [])];
+    const { upgrades } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode];
+    const [finished, pending] = [new Set(record?.finished), new Set(upgrades ? (record?.pending ?? [host?.name]) : [])];
     const working = facts.hosts.filter((each) => each.isInService);
-    const listNodes = (hosts) => hosts.flatMap((each) => each.host.nodeName ?? []);
+    const nodesOf = (hosts) => hosts.flatMap((each) => each.host.nodeName ?? []);
+    const releasesOf = (hosts) => [
+        ...new Set(hosts.map((each) => each.nodeVersion)),
+    ];
     const isGivenUp = (each) => runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-    const before = (host && (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version) ?? '';
-    const target = host ? targetVersionOf(host) : ((0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(record?.target).at(-1) ?? '');
-    const isUpgrade = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode].upgrades && (!host || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(before, target));
+    const isUpgraded = host && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
+    const target = host ? targetVersionOf(host) : (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(record?.target).at(-1);
     return {
-        finished: listNodes(facts.hosts.filter(({ name }) => finished.has(name))),
-        unrepaired: listNodes(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
-        upgradedRole: host && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(before, host.nodeVersion) ? host.host.role : null,
-        release: isUpgrade ? target : '',
-        releases: [...new Set(working.map((each) => each.nodeVersion))],
+        finished: nodesOf(facts.hosts.filter(({ name }) => finished.has(name))),
+        unrepaired: nodesOf(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
+        upgradedRole: isUpgraded ? host.host.role : null,
+        release: (upgrades && target) || '',
+        releases: releasesOf(working),
+        outgoingReleases: releasesOf(working.filter(runsOtherVersion)),
         isOverridden: (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .ignoresCheck */ .Y)(intent, 'workloads'),
     };
 }
@@ -44691,11 +44701,11 @@ class WorkloadWatch {
     mayResume({ release, isOverridden }) {
         return this.#release === null && release !== '' && !isOverridden;
     }
-    resume(stored, { release, releases }) {
+    resume(stored, { release, releases, unrepaired }) {
         this.#release = release;
         if (stored === null || !releases.includes(stored.release))
             return;
-        if (stored.release !== release && releases.length === 1)
+        if (stored.release !== release && releases.length === 1 && unrepaired.length === 0)
             return;
         this.#release = stored.release;
         this.#baseline = { ready: maxCounts(stored.ready, this.#baseline.ready), revisions: stored.revisions };
@@ -44712,8 +44722,8 @@ class WorkloadWatch {
         const isRepairing = turn.unrepaired.length > 0 || this.#replacesRelease(turn);
         return listExpectations(isRepairing ? NO_BASELINE : this.#baseline, own, comparison.node, comparison).filter(isInDoubt);
     }
-    #replacesRelease({ release, releases }) {
-        return this.#release !== null && this.#release !== release && releases.includes(this.#release);
+    #replacesRelease({ release, outgoingReleases }) {
+        return this.#release !== null && this.#release !== release && outgoingReleases.includes(this.#release);
     }
     postpone(shortfalls) {
         const counts = maxCounts(...shortfalls.map((each) => each.counts));
@@ -45750,7 +45760,7 @@ async function recordBaseline(servers, node, options, turn = step/* NO_TURN */.C
             return (0,step_result/* failed */.g)(snapshot.why);
         const runners = (0,known/* valueOr */.dd)(selected.parse(results[1]), []);
         const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
-        const needsSaving = turn.release !== '' && JSON.stringify(workloads.stored) !== storedBefore;
+        const needsSaving = turn.release !== '' && turn.unrepaired.length === 0 && JSON.stringify(workloads.stored) !== storedBefore;
         const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : step_result.OK;
         const counts = maxCounts(earlier.value[0] ?? {}, own);
         return saved.ok && Object.keys(counts).length > 0 ? storeOwnCounts(servers, node, counts) : saved;
@@ -49214,7 +49224,7 @@ async function closeBaseline(run) {
         return;
     if (view.policy.recordsOutcome)
         return compareAtEnd(run);
-    const hasNodeToChange = facts.hosts.some((host) => host.isInService && ((0,progress/* runsOlderVersion */.BE)(host) || (0,progress/* runsNewerVersion */.iM)(host)));
+    const hasNodeToChange = facts.hosts.some((host) => host.isInService && (0,progress/* runsOtherVersion */.Lb)(host));
     const hasUpgradeEnded = command_properties/* COMMANDS */.Lo[facts.state.intent.mode].upgrades && !(0,progress/* hasUnfinishedUpgrade */.k2)(facts) && !hasNodeToChange;
     if (hasUpgradeEnded)
         await options.cluster.discardBaseline(facts.members.apiServers);

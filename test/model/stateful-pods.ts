@@ -1,4 +1,4 @@
-import { putDrainPolicy, putLonghornVolume, putPod, READY } from '../adapters/kubernetes/objects.js';
+import { putDrainPolicy, putLonghornVolume, putPod, READY, UNSCHEDULABLE } from '../adapters/kubernetes/objects.js';
 import { minis } from '../docs/samples/operator.js';
 import { FragilePods } from './fragile-pods.js';
 
@@ -61,7 +61,7 @@ export class StatefulPods extends FragilePods {
       const nodeName = [home, ...(isPinned ? [] : NODES)].find((each) => this.schedulableNodes.includes(each));
       const metadata = { uid: `${name}-${++generation}`, annotations };
       const spec = { nodeName, volumes, nodeSelector, terminationGracePeriodSeconds };
-      putPod(this, name, { owner: 'StatefulSet', metadata, spec, status: nodeName ? READY : { phase: 'Pending' } });
+      putPod(this, name, { owner: 'StatefulSet', metadata, spec, status: nodeName ? READY : UNSCHEDULABLE });
       if (nodeName !== undefined) onStart?.(nodeName);
     });
   }

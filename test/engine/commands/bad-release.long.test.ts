@@ -128,7 +128,9 @@ describe('an upgrade stops', SLOW, () => {
   test('at a later node if a finished one fails after its trial, and no later apply goes on', async () => {
     const { owner, pods, upgrade, upgraded } = await setUp({ delay: 110 });
     pods.daemonSet('network', 'apps', (node) => (node === 'mini2' ? undefined : READY));
-    expect(textOf(await upgrade())).toContain('DaemonSet apps/network (network-mini2 on mini2 is in CrashLoopBackOff)');
+    expect(textOf(await upgrade())).toContain(
+      'DaemonSet apps/network (0 of 1 pods ready: network-mini2 on mini2 is in CrashLoopBackOff)',
+    );
     const { apply } = await owner.merge(owner.unrelated, pods.options);
     expect([isGreen(apply), upgraded()]).toEqual([false, ['mini2', 'mini3']]);
   });
@@ -170,7 +172,12 @@ describe('an upgrade stops', SLOW, () => {
         return powerOff(state, host);
       },
     });
-    expect([isGreen(apply), textOf(apply)]).toEqual([false, expect.stringContaining('network-mini2')]);
+    expect([isGreen(apply), textOf(apply)]).toEqual([
+      false,
+      expect.stringMatching(
+        /^The upgrade to \S+ failed\.\n.*DaemonSet apps\/network \(not ready on 4 nodes: [^()]*\)\. /,
+      ),
+    ]);
     expect(readWayBack(await status())).toContain(`declare ${OLD} again`);
   });
 });

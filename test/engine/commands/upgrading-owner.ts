@@ -24,6 +24,13 @@ export const isGreen = ({ check }: Job): boolean => check.conclusion === 'succes
 /** The title, and the text that needs no click. */
 export const textOf = ({ check }: Job): string => plainTextOf(check).split('<details')[0];
 
+/** The form of the manual run with which a report says to continue despite the workloads. */
+export function readWayOn(job: Job): Record<string, string> {
+  const [, fields] = /(?:regardless|unrelated), run the workflow \((.*?)\)/.exec(textOf(job)) ?? [];
+  if (fields === undefined) throw new Error(`The report has no way on: ${textOf(job)}`);
+  return Object.fromEntries(fields.split(', ').map((each) => each.split(': ')));
+}
+
 /** The nodes that a check says its merge may restart. A warning or a note does not count. */
 export function listAnnounced(job: Job): string[] {
   const lines = textOf(job)
@@ -101,6 +108,16 @@ export async function upgradingOwner({ macs = true, servers = 3, setUp = (state:
       return { plan, apply: await watch((all) => on.merge(branch, 'squash', all), options) };
     },
   };
+}
+
+/** The release is declared, and no merge installs it. */
+export async function declaringOwner(macs: boolean, release = PATCH) {
+  const owner = await upgradingOwner({ macs });
+  await owner.merge(() => {
+    owner.operator.replace('inventory.yml', 'fleet_role_upgrade: true', 'fleet_role_upgrade: false');
+    owner.declare(release)();
+  });
+  return owner;
 }
 
 export type UpgradingOwner = Awaited<ReturnType<typeof upgradingOwner>>;

@@ -5,7 +5,7 @@ import { minis } from '../../docs/samples/operator.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { powerOff } from '../../model/events.js';
 import { ScriptedPods } from '../../model/scripted-pods.js';
-import { isGreen, PATCH, textOf, upgradingOwner } from './upgrading-owner.js';
+import { declaringOwner, isGreen, PATCH, textOf } from './upgrading-owner.js';
 
 // Green means that the whole cluster works as before, and red that the run may have broken something.
 //
@@ -21,16 +21,6 @@ const node = fc.constantFrom(...NODES);
 const minutes = (max: number) => fc.integer({ min: 0, max: max * 60 });
 const sample = async <T>(arbitrary: fc.Arbitrary<T>, seed: number): Promise<T> =>
   (await fc.sample(arbitrary, { seed, numRuns: 1, plugins: [fc.unbiased()] }))[0];
-
-/** The release is declared, and no merge installs it. */
-async function declaringOwner(macs: boolean) {
-  const owner = await upgradingOwner({ macs });
-  await owner.merge(() => {
-    owner.operator.replace('inventory.yml', 'fleet_role_upgrade: true', 'fleet_role_upgrade: false');
-    owner.declare(PATCH)();
-  });
-  return owner;
-}
 
 const badReleases = fc.record({
   kind: fc.constantFrom('Deployment', 'StatefulSet', 'DaemonSet'),

@@ -37,7 +37,9 @@ export async function recordBaseline(
     // Only a drain that waits for runners requires a valid selector.
     const runners = valueOr(selected.parse(results[1]), []);
     const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
-    const needsSaving = turn.release !== '' && JSON.stringify(workloads.stored) !== storedBefore;
+    // While a release is given up, a failure is probably due to that one, and not to the release that replaces it.
+    const needsSaving =
+      turn.release !== '' && turn.unrepaired.length === 0 && JSON.stringify(workloads.stored) !== storedBefore;
     const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : OK;
     // A second drain finds some pods already evicted, so it lowers no count.
     const counts = maxCounts(earlier.value[0] ?? {}, own);

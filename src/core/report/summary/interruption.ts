@@ -51,7 +51,9 @@ export function describeInterruption(report: RunReport, invocation?: Invocation)
 
   // If k3s has failed, the run's own error is only a symptom, such as a timeout, so the log takes its place.
   const logNotes = hasFailed ? plan.notes.filter(({ code, brief }) => code === 'k3s-log' && brief) : [];
-  const host = failure?.host ?? logNotes[0]?.hosts[0];
+  // Workloads that fail between two nodes' turns say nothing about the host of the step that has found them.
+  const isBetweenTurns = plan?.failedUpgrade === undefined && plan?.notes.some(({ code }) => code === 'bad-release');
+  const host = isBetweenTurns ? undefined : (failure?.host ?? logNotes[0]?.hosts[0]);
   const logNote = logNotes.find(({ hosts }) => hosts[0] === host);
   const opening = hasFailed ? describeWhatFailed(report, plan, host) : describeCancellation(report);
   const cause = logNote?.brief ?? (failure && sentence(failure.reason ?? failure.cause));

@@ -49,13 +49,13 @@ export class WorkloadWatch {
   }
 
   /**
-   * Continues the baseline of an earlier run, also for the release that is to fix that run's. It is outdated if no node
-   * has got its release, or if a playbook has finished its upgrade.
+   * Continues the baseline of an earlier run, also for a release that replaces that run's. It is outdated if no node has
+   * got its release, or if a playbook has finished its upgrade.
    */
-  resume(stored: UpgradeBaseline | null, { release, releases }: Turn): void {
+  resume(stored: UpgradeBaseline | null, { release, releases, unrepaired }: Turn): void {
     this.#release = release;
     if (stored === null || !releases.includes(stored.release)) return;
-    if (stored.release !== release && releases.length === 1) return;
+    if (stored.release !== release && releases.length === 1 && unrepaired.length === 0) return;
     this.#release = stored.release;
     this.#baseline = { ready: maxCounts(stored.ready, this.#baseline.ready), revisions: stored.revisions };
   }
@@ -77,8 +77,8 @@ export class WorkloadWatch {
     );
   }
 
-  #replacesRelease({ release, releases }: Turn): boolean {
-    return this.#release !== null && this.#release !== release && releases.includes(this.#release);
+  #replacesRelease({ release, outgoingReleases }: Turn): boolean {
+    return this.#release !== null && this.#release !== release && outgoingReleases.includes(this.#release);
   }
 
   /** The run goes on without these workloads. The later nodes do not wait for them again, but the run's end does. */

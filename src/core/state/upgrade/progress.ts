@@ -181,26 +181,34 @@ export function listSuspectHosts(facts: Facts): readonly HostFacts[] {
   return working.filter((host) => !host.isCordonedByUs && (runsNewerVersion(host) || isUnfinished(host.nodeVersion)));
 }
 
+/** Whether the node has yet to get its declared release. */
+export function runsOtherVersion(host: HostFacts): boolean {
+  return runsOlderVersion(host) || runsNewerVersion(host);
+}
+
 /** Undefined outside a restart or an upgrade. Without a `host`, it describes the end of the one that is on record. */
 export function describeTurn(facts: Facts, host?: HostFacts): Turn | undefined {
   const { intent } = facts.state;
   const record = ownMaintenance(facts);
   if (record === null && !host?.entry.isOutOfTurn) return undefined;
-  const [finished, pending] = [new Set(record?.finished), new Set(record?.target ? record.pending : [])];
+  const { upgrades } = COMMANDS[intent.mode];
+  const [finished, pending] = [new Set(record?.finished), new Set(upgrades ? (record?.pending ?? [host?.name]) : [])];
   const working = facts.hosts.filter((each) => each.isInService);
-  const listNodes = (hosts: readonly HostFacts[]): readonly string[] =>
-    hosts.flatMap((each) => each.host.nodeName ?? []);
+  const nodesOf = (hosts: readonly HostFacts[]): readonly string[] => hosts.flatMap((each) => each.host.nodeName ?? []);
+  const releasesOf = (hosts: readonly HostFacts[]): readonly string[] => [
+    ...new Set(hosts.map((each) => each.nodeVersion)),
+  ];
   const isGivenUp = (each: HostFacts): boolean =>
     runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-  const before = (host && stateBeforeRestart(facts, host).version) ?? '';
-  const target = host ? targetVersionOf(host) : (listReleases(record?.target).at(-1) ?? '');
-  const isUpgrade = COMMANDS[intent.mode].upgrades && (!host || isOlderThan(before, target));
+  const isUpgraded = host && isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion);
+  const target = host ? targetVersionOf(host) : listReleases(record?.target).at(-1);
   return {
-    finished: listNodes(facts.hosts.filter(({ name }) => finished.has(name))),
-    unrepaired: listNodes(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
-    upgradedRole: host && isOlderThan(before, host.nodeVersion) ? host.host.role : null,
-    release: isUpgrade ? target : '',
-    releases: [...new Set(working.map((each) => each.nodeVersion))],
+    finished: nodesOf(facts.hosts.filter(({ name }) => finished.has(name))),
+    unrepaired: nodesOf(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
+    upgradedRole: isUpgraded ? host.host.role : null,
+    release: (upgrades && target) || '',
+    releases: releasesOf(working),
+    outgoingReleases: releasesOf(working.filter(runsOtherVersion)),
     isOverridden: ignoresCheck(intent, 'workloads'),
   };
 }

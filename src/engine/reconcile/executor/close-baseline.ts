@@ -1,6 +1,6 @@
 import { COMMANDS } from '#core/operations/command-properties.js';
 import { ignoresCheck } from '#core/state/restart/overridable-checks.js';
-import { hasUnfinishedUpgrade, runsNewerVersion, runsOlderVersion } from '#core/state/upgrade/progress.js';
+import { hasUnfinishedUpgrade, runsOtherVersion } from '#core/state/upgrade/progress.js';
 import type { ClusterRun } from './cluster-run.js';
 import { describeUnready } from './unready-workloads.js';
 
@@ -11,9 +11,7 @@ export async function closeBaseline(run: ClusterRun): Promise<void> {
   if (!lock.isHeld || !facts.members.isApiUp) return;
   if (view.policy.recordsOutcome) return compareAtEnd(run);
   // After a trial of one node, the baseline stays for the others. A laptop that sleeps gets a new one.
-  const hasNodeToChange = facts.hosts.some(
-    (host) => host.isInService && (runsOlderVersion(host) || runsNewerVersion(host)),
-  );
+  const hasNodeToChange = facts.hosts.some((host) => host.isInService && runsOtherVersion(host));
   const hasUpgradeEnded =
     COMMANDS[facts.state.intent.mode].upgrades && !hasUnfinishedUpgrade(facts) && !hasNodeToChange;
   // An error is ignored, because a later upgrade disregards this baseline.

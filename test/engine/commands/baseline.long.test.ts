@@ -1,0 +1,237 @@
+import { describe, expect, test } from 'vitest';
+import { minis } from '../../docs/samples/operator.js';
+import { type Script, ScriptedPods } from '../../model/scripted-pods.js';
+import {
+  declaringOwner,
+  FIX,
+  isGreen,
+  OLD,
+  PATCH,
+  readWayOn,
+  textOf,
+  type UpgradingOwner,
+  upgradingOwner,
+} from './upgrading-owner.js';
+
+// What each operation does about the baseline of the workloads. whole-cluster.long.test.ts has the properties.
+
+const SLOW = { timeout: 180_000 };
+const NODES = minis(1, 2, 3, 4, 5);
+const DAY = 86_400;
+
+const upgraded = (owner: UpgradingOwner, release = PATCH) =>
+  NODES.filter((_, index) => owner.running()[index] === release);
+const storedIn = (pods: ScriptedPods) => pods.get('configmaps', 'fleet-role', 'kube-system').data ?? {};
+
+describe('a day after the trial of one server, an application on an agent fails', SLOW, () => {
+  async function setUp(isCause = (pods: ScriptedPods) => NODES.some((node) => pods.releaseOf(node) === PATCH)) {
+    const [owner, pods] = [await declaringOwner(true), new ScriptedPods()];
+    pods.workload('ingress', {
+      node: 'mini5',
+      health: () => (pods.seconds > DAY / 2 && isCause(pods) ? 'crashing' : undefined),
+    });
+    expect(isGreen(await owner.on.manual({ mode: 'upgrade', host: 'mini3' }, pods.options))).toBe(true);
+    pods.pause(DAY);
+    return { owner, pods };
+  }
+
+  test('status, the night and the next run name the release, and their way back repairs it', async () => {
+    const { owner, pods } = await setUp();
+    const jobs = [await owner.on.nightly(pods.options)];
+    for (const mode of ['status', 'upgrade']) jobs.push(await owner.on.manual({ mode }, pods.options));
+    for (const job of jobs) {
+      expect(isGreen(job)).toBe(false);
+      expect(textOf(job)).toContain(`k3s ${PATCH} has probably broken Deployment apps/ingress`);
+      expect(textOf(job)).toContain(
+        'declare v1.34.7-k3s1 again, and run the workflow (mode: upgrade, ignore-preflight: upgrade-path)',
+      );
+    }
+    expect(upgraded(owner)).toEqual(['mini3']);
+    await owner.merge(owner.declare(OLD), pods.options);
+    const back = await owner.on.manual({ mode: 'upgrade', 'ignore-preflight': 'upgrade-path' }, pods.options);
+    expect([isGreen(back), pods.isUp('ingress'), storedIn(pods)], textOf(back)).toEqual([true, true, {}]);
+  });
+
+  test('if that is unrelated, the printed command finishes the upgrade without waiting for it', async () => {
+    const { owner, pods } = await setUp(() => true);
+    const startedAt = pods.seconds;
+    const rest = await owner.on.manual(readWayOn(await owner.on.nightly(pods.options)), pods.options);
+    expect([isGreen(rest), upgraded(owner), storedIn(pods)], textOf(rest)).toEqual([true, NODES, {}]);
+    expect(pods.seconds - startedAt).toBeLessThan(600);
+  });
+
+  test('a release with a fix needs no override', async () => {
+    const { owner, pods } = await setUp();
+    await owner.merge(owner.declare(FIX), pods.options);
+    const fix = await owner.on.manual({ mode: 'upgrade' }, pods.options);
+    expect([isGreen(fix), upgraded(owner, FIX), pods.isUp('ingress')], textOf(fix)).toEqual([true, NODES, true]);
+  });
+
+  test('a release with the same fault stops once it has replaced the first', async () => {
+    const { owner, pods } = await setUp((each) => NODES.some((node) => each.releaseOf(node) !== OLD));
+    await owner.merge(owner.declare(FIX), pods.options);
+    const fix = await owner.on.manual({ mode: 'upgrade' }, pods.options);
+    expect([isGreen(fix), upgraded(owner, FIX)], textOf(fix)).toEqual([false, minis(2, 3)]);
+  });
+
+  test.each([
+    [13, false],
+    [15, true],
+  ])('the baseline is %i days old', async (days, isExpired) => {
+    const { owner, pods } = await setUp();
+    const baseline = JSON.parse(storedIn(pods).baseline);
+    storedIn(pods).baseline = JSON.stringify({ ...baseline, savedAt: baseline.savedAt - days * DAY * 1000 });
+    expect(isGreen(await owner.on.manual({ mode: 'status' }, pods.options))).toBe(isExpired);
+  });
+});
+
+describe('an upgrade', SLOW, () => {
+  test('stops before the next node if a workload fails while that waits for a job', async () => {
+    const [owner, pods] = [await upgradingOwner(), new ScriptedPods()];
+    pods.workload('ingress', { node: 'mini5', health: () => (pods.seconds > 900 ? 'unready' : undefined) });
+    pods.workload('web', { node: 'mini3' });
+    pods.busyRunner('mini3', 1800);
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    expect([upgraded(owner), pods.evicted, pods.isCordoned('mini3')]).toEqual([['mini2'], [], false]);
+    expect(textOf(apply)).toMatch(/apps\/ingress.*may be unrelated[\s\S]*To give this release up, declare/);
+    expect(isGreen(await owner.on.manual(readWayOn(apply), pods.options))).toBe(true);
+  });
+
+  test('of the last node alone ends the baseline', async () => {
+    const [owner, pods] = [await declaringOwner(false), new ScriptedPods()];
+    pods.workload('web');
+    for (const host of NODES) {
+      await owner.on.manual({ mode: 'upgrade', host }, pods.options);
+      expect('baseline' in storedIn(pods), host).toBe(host !== 'mini5');
+    }
+  });
+
+  test('that release 19418044 has stopped for a DaemonSet goes on only once that has recovered', async () => {
+    const [owner, pods] = [await upgradingOwner(), new ScriptedPods()];
+    let isBroken = true;
+    const health = (node: string) =>
+      isBroken && node === 'mini2' && pods.releaseOf('mini3') === PATCH ? 'crashing' : undefined;
+    pods.workload('network', { kind: 'DaemonSet', health });
+    pods.workload('web', { node: 'mini3' });
+    await owner.merge(owner.declare(PATCH), pods.options);
+    // That release leaves the same record, no key `baseline`, and these counts.
+    delete storedIn(pods).baseline;
+    pods.get('nodes', 'mini3').metadata.annotations['fleet-role/ready-before'] =
+      '{"DaemonSet apps/network":1,"Deployment apps/web":1,"DaemonSet apps/network on mini2":1}';
+
+    expect(textOf(await owner.on.nightly(pods.options))).toContain('has probably broken DaemonSet apps/network');
+    const first = await owner.merge(owner.unrelated, pods.options);
+    expect([isGreen(first.apply), upgraded(owner)]).toEqual([false, minis(2, 3)]);
+    isBroken = false;
+    const second = await owner.merge(owner.unrelated, pods.options);
+    expect([isGreen(second.apply), upgraded(owner)], textOf(second.apply)).toEqual([true, NODES]);
+  });
+
+  test.each([
+    ['servers', ['mini2']],
+    ['agents', minis(1, 2, 3, 4)],
+  ])('stops at the first of the %s that can start no pod, although none has moved there', async (role, expected) => {
+    const [owner, pods] = [await upgradingOwner({ macs: false }), new ScriptedPods()];
+    for (const node of NODES) pods.workload(`db-${node}`, { node, isTied: true });
+    pods.sandboxErrorOn = (node) =>
+      role === 'servers' || node > 'mini3' ? 'failed to find plugin "flannel"' : undefined;
+    for (const edit of [owner.declare(PATCH), owner.unrelated]) {
+      const { apply } = await owner.merge(edit, pods.options);
+      expect([isGreen(apply), upgraded(owner), pods.list('jobs.batch')]).toEqual([false, expected, []]);
+      expect(textOf(apply)).toMatch(/cannot start a pod.*failed to find plugin/);
+    }
+  });
+});
+
+describe('a workload does not start again after its eviction', SLOW, () => {
+  async function setUp(node: string, script: Script = {}) {
+    const [owner, pods] = [await upgradingOwner({ macs: false }), new ScriptedPods()];
+    const image = { isPulled: () => false };
+    pods.workload('web', {
+      node,
+      health: (_, isNew) => (isNew && !image.isPulled() ? 'creating' : undefined),
+      ...script,
+    });
+    return { owner, pods, image };
+  }
+  const move = (owner: UpgradingOwner) => () => owner.session.run('move mini3 mini4');
+
+  test('agents stay in the cluster, also in the next apply, until it does', async () => {
+    const { owner, pods, image } = await setUp('mini4');
+    const { apply } = await owner.merge(() => {
+      for (const host of minis(4, 5)) owner.operator.declare('deleted', host);
+    }, pods.options);
+    for (const job of [apply, await owner.on.manual({ mode: 'apply' }, pods.options)]) {
+      expect([isGreen(job), textOf(job)]).toEqual([false, expect.stringContaining('Deployment apps/web')]);
+      expect(minis(4, 5).map((host) => [owner.session.state.machines[host].agent, pods.isCordoned(host)])).toEqual(
+        Array(2).fill(['runs', false]),
+      );
+    }
+    image.isPulled = () => true;
+    expect(isGreen(await owner.on.manual({ mode: 'apply' }, pods.options))).toBe(true);
+  });
+
+  test('the printed command removes the agent regardless', async () => {
+    const { owner, pods } = await setUp('mini5');
+    const { apply } = await owner.merge(() => owner.operator.declare('deleted', 'mini5'), pods.options);
+    const forced = await owner.on.manual(readWayOn(apply), pods.options);
+    expect(forced.check.title).toBe('Applied: Remove mini5 from the cluster.');
+  });
+
+  test('a move finishes, its title names the workload, and the next pull request is green', async () => {
+    const { owner, pods } = await setUp('mini4');
+    const { apply } = await owner.merge(move(owner), pods.options);
+    const { mini3, mini4 } = owner.session.state.machines;
+    expect([isGreen(apply), mini3.agent, mini4.server]).toEqual([false, 'runs', 'runs']);
+    expect(apply.check.title).toBe('The change is complete, but Deployment apps/web has not recovered.');
+    const next = await owner.merge(owner.unrelated, pods.options);
+    expect([next.plan, next.apply].map(isGreen)).toEqual([true, true]);
+  });
+
+  test('a move is green if it does by the end of the run', async () => {
+    const { owner, pods, image } = await setUp('mini4');
+    image.isPulled = () => pods.seconds > 900;
+    const { apply } = await owner.merge(move(owner), pods.options);
+    expect([isGreen(apply), textOf(apply)]).toEqual([true, expect.not.stringContaining('workloads-not-ready')]);
+  });
+
+  test('a drain fails, and leaves the node taken out', async () => {
+    const { owner, pods } = await setUp('mini4');
+    const screen = await owner.session.run('drain mini4', { ...pods.options, exitCode: 1 });
+    expect([screen, pods.isCordoned('mini4')]).toEqual([expect.stringContaining('apps/web has not recovered'), true]);
+  });
+
+  test('a drain neither waits nor fails if it can run only on that node, nor for what depends on it', async () => {
+    const { owner, pods } = await setUp('mini4', { isTied: true });
+    pods.workload('shop', { namespace: 'shop', health: () => (pods.isUp('web') ? undefined : 'crashing') });
+    await owner.session.run('drain mini4', pods.options);
+    expect([pods.isUp('shop'), pods.seconds < 30]).toEqual([false, true]);
+  });
+});
+
+describe('a removal', SLOW, () => {
+  test('of two agents keeps a replica of what runs on both', async () => {
+    const [owner, pods] = [await upgradingOwner(), new ScriptedPods()];
+    for (const node of minis(4, 5)) pods.workload(`web-${node}`, { node });
+    let wereBothDown = false;
+    pods.controllers.push(() => (wereBothDown ||= !pods.isUp('web-mini4') && !pods.isUp('web-mini5')));
+    const { apply } = await owner.merge(() => {
+      for (const host of minis(4, 5)) owner.operator.declare('deleted', host);
+    }, pods.options);
+    expect([isGreen(apply), pods.evicted.length > 1, wereBothDown], textOf(apply)).toEqual([true, true, false]);
+  });
+
+  test('is red if a workload elsewhere fails once the node has stopped', async () => {
+    const [owner, pods] = [await upgradingOwner(), new ScriptedPods()];
+    let hasStopped = false;
+    pods.workload('files', { health: () => (hasStopped ? 'crashing' : undefined) });
+    const { apply } = await owner.merge(() => owner.operator.declare('deleted', 'mini5'), {
+      ...pods.options,
+      beforeStep(state, { action }) {
+        hasStopped ||= action === 'stop-service';
+        return state;
+      },
+    });
+    expect([isGreen(apply), apply.check.title]).toEqual([false, expect.stringContaining('apps/files')]);
+  });
+});

@@ -16936,6 +16936,7 @@ const NO_TURN = {
     unrepaired: [],
     upgradedRole: null,
     release: '',
+    isDowngrade: false,
     releases: [],
     outgoingReleases: [],
     isOverridden: false,
@@ -24566,7 +24567,9 @@ const UPGRADE = { kind: 'maintenance', mode: 'upgrade' };
 function findBadRelease(facts, damage) {
     if (damage === null || damage.shortfalls.length === 0)
         return null;
-    const suspects = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listSuspectHosts */ .vh)(facts).filter((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, damage.release ?? host.nodeVersion));
+    const all = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listSuspectHosts */ .vh)(facts);
+    const release = (damage.releases ?? all.map((host) => host.nodeVersion)).find((each) => all.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, each)));
+    const suspects = all.filter((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(host, release ?? ''));
     const failing = new Set(damage.shortfalls.flatMap(({ nodes }) => nodes));
     const affected = suspects.filter(({ host }) => failing.has(host.nodeName ?? ''));
     const broken = affected.find((host) => host.hasServer) ?? affected[0] ?? suspects.find((host) => host.hasServer) ?? suspects[0];
@@ -24578,26 +24581,21 @@ function findBadRelease(facts, damage) {
         ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, '').text
         : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, upgrade, broken);
     const workloads = (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(damage.shortfalls.map(({ workload }) => workload));
+    const wayBack = `To give this release up, ${steps}`;
+    const goOn = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)({ ...upgrade, ignorePreflight: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .withIgnoredChecks */ .Mt)('workloads') });
     return {
         release: broken.nodeVersion,
         hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(suspects),
         cause: `k3s ${broken.nodeVersion} has probably broken ${workloads}, which worked before the upgrade of ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listOf */ .c3)(suspects)}.`,
-        wayBack: `To give this release up, ${steps}`,
+        wayBack,
+        advice: (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(broken) ? wayBack : `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`,
     };
-}
-function advise(facts, { wayBack, hosts }) {
-    if (facts.hosts.some((host) => hosts.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(host)))
-        return wayBack;
-    const goOn = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)({ ...UPGRADE, ignorePreflight: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .withIgnoredChecks */ .Mt)('workloads') });
-    return `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`;
 }
 function badReleaseNotes(facts, damage) {
     const found = findBadRelease(facts, damage);
     if (found === null)
         return [];
-    return [
-        { code: 'bad-release', message: `${found.cause} ${advise(facts, found)}`, hosts: found.hosts, remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE },
-    ];
+    return [{ code: 'bad-release', message: `${found.cause} ${found.advice}`, hosts: found.hosts, remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE }];
 }
 function spreadsRelease(facts, changing) {
     const active = facts.host((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.host ?? '');
@@ -24609,7 +24607,7 @@ function checkRelease(facts, changing, damage) {
     const found = findBadRelease(facts, damage);
     if (found === null || !changing.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host) === found.release))
         return [];
-    const result = (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('workloads')('failure', [], found.cause, advise(facts, found));
+    const result = (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('workloads')('failure', [], found.cause, found.advice);
     return [{ ...result, namesOverride: true }];
 }
 
@@ -24793,6 +24791,8 @@ function adviseGivingUp(facts, host, { release, before: { version: own } }, comm
     const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
     if (!host.hasServer && hasNewerServer) {
         const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each, previous));
+        if (host.isInService && !isRestored)
+            return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeTakingAgentsBack */ .Tb)(facts, command, [host, ...waiting], () => previous);
         return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
     if (hasNewerServer)
@@ -24820,6 +24820,7 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 /* harmony export */   KX: () => (/* binding */ adviseOnHalted),
 /* harmony export */   MV: () => (/* binding */ describeTakingAllBack),
 /* harmony export */   Rb: () => (/* binding */ findServerNeedingRestore),
+/* harmony export */   Tb: () => (/* binding */ describeTakingAgentsBack),
 /* harmony export */   X3: () => (/* binding */ adviseKeepingRelease),
 /* harmony export */   Xg: () => (/* binding */ awaitsRepair),
 /* harmony export */   YI: () => (/* binding */ describeApplyAfterEdit),
@@ -28688,7 +28689,10 @@ function summarizeDrainOrUncordon(report, goal, plan, { firstFinding, preflight 
     }
     if (isDrain) {
         const next = `When you have finished with the machine, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .uncordon */ .Jz)(host))}.`;
-        return { body: [`Done: ${host} is taken out, and can be turned off.`, ...caveats, ...firstFinding, next] };
+        const result = plan.notes.some(({ failure }) => failure !== undefined)
+            ? `${host} stays taken out. Repair that workload, and repeat the drain before you turn the machine off.`
+            : `Done: ${host} is taken out, and can be turned off.`;
+        return { body: [result, ...caveats, ...firstFinding, next] };
     }
     const takesPods = caveats.length === 0 && !(0,_core_plan_notes_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .hasGainedTaint */ .fu)(plan, host);
     return { body: [`Done: ${host} is ${takesPods ? 'back in service' : 'ready'}.`, ...caveats, ...firstFinding] };
@@ -30950,7 +30954,7 @@ function describeHealth(health) {
     const works = healthy > 0 && healthy + unknown.length >= (0,members/* quorumOf */.N)(servers);
     const all = servers + Number(health.lacksMember === true);
     const share = `${healthy} of ${(0,sentences/* count */.U9)(all, 'server')} ${healthy === 1 || all === 1 ? 'is' : 'are'} healthy`;
-    return `The cluster ${works ? 'works' : 'may not work'}: ${share}${doubt}.`;
+    return `The control plane ${works ? 'works' : 'may not work'}: ${share}${doubt}.`;
 }
 function describeChangedNodes(report, failedHost) {
     const listHosts = (isWanted) => report.plan.clusters.flatMap((plan) => {
@@ -37290,6 +37294,7 @@ function describeTurn(facts, host) {
         unrepaired: nodesOf(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
         upgradedRole: isUpgraded ? host.host.role : null,
         release: (upgrades && target) || '',
+        isDowngrade: host !== undefined && runsNewerVersion(host),
         releases: releasesOf(working),
         outgoingReleases: releasesOf(working.filter(runsOtherVersion)),
         isOverridden: (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .ignoresCheck */ .Y)(intent, 'workloads'),
@@ -44514,7 +44519,7 @@ function isStranded(pod, nodes, node) {
 }
 const revisionOf = ({ labels }) => labels['pod-template-hash'] ?? labels['controller-revision-hash'] ?? '';
 function isRedeployed(pods, revisions) {
-    const isNew = (pod) => pod.namespace !== pods_workloads/* SYSTEM_NAMESPACE */.eG && !revisions.has(revisionOf(pod));
+    const isNew = (pod) => pod.namespace !== pods_workloads/* SYSTEM_NAMESPACE */.eG && !revisions.has(revisionOf(pod)) && revisions.has(pod.restartedAt);
     return revisions.size > 0 && pods.some(isNew);
 }
 function extendBaseline(earlier, snapshot, { node, runners, now }) {
@@ -44534,7 +44539,9 @@ function extendBaseline(earlier, snapshot, { node, runners, now }) {
     }
     const redeployed = new Set([...groups].flatMap(([workload, pods]) => (isRedeployed(pods, known) ? workload : [])));
     const kept = Object.entries(earlier.ready).filter(([key]) => !redeployed.has(KEY.exec(key)?.[1] ?? ''));
-    const revisions = [...known.union(new Set(['', ...snapshot.pods.map(revisionOf)]))];
+    const revisions = [
+        ...known.union(new Set(['', ...snapshot.pods.flatMap((pod) => [revisionOf(pod), pod.restartedAt])])),
+    ];
     return { baseline: { ready: maxCounts(Object.fromEntries(kept), ready), revisions }, own };
 }
 function maxCounts(...all) {
@@ -44621,7 +44628,7 @@ function describeShortfall([expected, demand], awaited, comparison) {
     const { before, pods, isOwn } = expected;
     const excused = pods.length - countReady(pods) - awaited.length;
     const wanted = countWantedPods(expected, demand.value, comparison);
-    const least = isOwn && comparison.needsOnePod && !expected.isPartial ? Math.min(wanted, 1) : 0;
+    const least = isOwn && comparison.isRemoval && !comparison.skipsPodsNotAdmitted && !expected.isPartial ? Math.min(wanted, 1) : 0;
     const needed = Math.max(least, Math.min(before, wanted - excused));
     if (isOwn && needed > 0 && demand.value?.isEditPending)
         return 'its rollout has not begun';
@@ -44658,10 +44665,10 @@ function isExcused(pod, { isOwn }, comparison) {
     const own = nodes.find(({ name }) => name === node);
     return skipsPodsNotAdmitted === true && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null;
 }
-function createDependencyTest(doubts, { node, nodes }) {
+function createDependencyTest(doubts, { node, nodes, isRemoval }) {
     const asleep = nodes.flatMap((each) => (isAsleep(each, node) ? each.name : []));
     const down = doubts.flatMap(([{ pods }]) => (countReady(pods) === 0 ? pods : []));
-    const waitsForCordon = down.some(isRejected) && nodes.some(({ unschedulable }) => unschedulable);
+    const waitsForCordon = !isRemoval && down.some(isRejected) && nodes.some(({ unschedulable }) => unschedulable);
     const waitingForLaptop = down.filter((pod) => isRejected(pod) ? asleep.length > 0 : pod.claims.length > 0 && asleep.includes(pod.node));
     return (pod) => (0,pods_workloads/* isEvictable */.ex)(pod) &&
         pod.phase === 'Running' &&
@@ -44685,7 +44692,7 @@ var node_changes = __webpack_require__(39316);
 
 class WorkloadWatch {
     #baseline = NO_BASELINE;
-    #release = null;
+    #releases = null;
     #overdue = {};
     #uids = null;
     #trials = new Set();
@@ -44696,34 +44703,32 @@ class WorkloadWatch {
         return this.#overdue;
     }
     get stored() {
-        return { release: this.#release ?? '', ...this.#baseline };
+        return { releases: this.#releases ?? [], ...this.#baseline };
     }
     mayResume({ release, isOverridden }) {
-        return this.#release === null && release !== '' && !isOverridden;
+        return this.#releases === null && release !== '' && !isOverridden;
     }
     resume(stored, { release, releases, unrepaired }) {
-        this.#release = release;
-        if (stored === null || !releases.includes(stored.release))
+        this.#releases = [];
+        if (stored === null || !stored.releases.some((each) => releases.includes(each)))
             return;
-        if (stored.release !== release && releases.length === 1 && unrepaired.length === 0)
+        if (!stored.releases.includes(release) && releases.length === 1 && unrepaired.length === 0)
             return;
-        this.#release = stored.release;
+        this.#releases = stored.releases;
         this.#baseline = { ready: maxCounts(stored.ready, this.#baseline.ready), revisions: stored.revisions };
     }
     extend(snapshot, target, turn) {
         const { baseline, own } = extendBaseline(this.#baseline, snapshot, target);
         this.#baseline = baseline;
         this.#uids = new Set(snapshot.pods.map(({ uid }) => uid));
-        if (turn.release !== '' && !this.#replacesRelease(turn))
-            this.#release = turn.release;
+        if (turn.release !== '')
+            this.#releases = [...new Set(this.#releases).add(turn.release)];
         return own;
     }
     listDoubts(own, comparison, turn) {
-        const isRepairing = turn.unrepaired.length > 0 || this.#replacesRelease(turn);
+        const isRepairing = turn.unrepaired.length > 0 ||
+            this.#releases?.some((each) => each !== turn.release && turn.outgoingReleases.includes(each));
         return listExpectations(isRepairing ? NO_BASELINE : this.#baseline, own, comparison.node, comparison).filter(isInDoubt);
-    }
-    #replacesRelease({ release, outgoingReleases }) {
-        return this.#release !== null && this.#release !== release && outgoingReleases.includes(this.#release);
     }
     postpone(shortfalls) {
         const counts = maxCounts(...shortfalls.map((each) => each.counts));
@@ -45002,6 +45007,7 @@ const POD_FIELDS = {
     owners: '.metadata.ownerReferences',
     deletionTimestamp: '.metadata.deletionTimestamp',
     finalizers: '.metadata.finalizers',
+    restartedAt: (0,table/* annotationField */.MX)('kubectl.kubernetes.io/restartedAt'),
     safeToEvict: (0,table/* annotationField */.MX)(pods_workloads/* SAFE_TO_EVICT */.gG),
     node: '.spec.nodeName',
     restartPolicy: '.spec.restartPolicy',
@@ -45022,7 +45028,7 @@ function parseController(owners) {
 }
 function podQuery(...filters) {
     return (0,query/* query */.P)(['pods', '--all-namespaces', ...filters], POD_FIELDS, (cells) => {
-        const { uid, node, phase, deletionTimestamp } = cells;
+        const { uid, node, phase, deletionTimestamp, restartedAt } = cells;
         const mounted = (0,query/* json */.Pq)(cells.volumes, []);
         const hostPaths = mounted.flatMap(({ hostPath }) => hostPath ?? []);
         return {
@@ -45031,6 +45037,7 @@ function podQuery(...filters) {
             node,
             phase,
             deletionTimestamp,
+            restartedAt,
             ready: cells.ready === 'True',
             readyChangedAt: Date.parse(cells.readyChanged),
             labels: (0,query/* json */.Pq)(cells.labels, {}),
@@ -45558,10 +45565,10 @@ async function readUpgradeBaseline(servers, now) {
     if (stored.kind === 'unknown')
         return stored;
     try {
-        const { release, savedAt, ready, revisions } = JSON.parse(stored.value[0] ?? '');
+        const { releases, savedAt, ready, revisions } = JSON.parse(stored.value[0] ?? '');
         const isCurrent = now - savedAt < EXPIRY_DAYS * 86_400_000;
         const counts = parseBaseline(JSON.stringify(ready)) ?? {};
-        return (0,known/* known */.eO)(isCurrent ? { release: String(release), ready: counts, revisions: [...revisions] } : null);
+        return (0,known/* known */.eO)(isCurrent ? { releases: [...releases], ready: counts, revisions: [...revisions] } : null);
     }
     catch {
         return (0,known/* known */.eO)(null);
@@ -45656,7 +45663,7 @@ async function observeDamage(servers, upgraded, now) {
         return null;
     const baseline = (0,known/* valueOr */.dd)(stored, null);
     const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, upgraded, snapshot.value, now);
-    return { release: baseline?.release ?? null, shortfalls };
+    return { releases: baseline?.releases ?? null, shortfalls };
 }
 async function resumeBaseline(servers, turn, options) {
     if (!options.workloads.mayResume(turn))
@@ -45672,7 +45679,7 @@ async function resumeBaseline(servers, turn, options) {
 class WorkloadWait {
     snapshot = null;
     #shortfalls = null;
-    #excused = new Set();
+    #excused = new Map();
     #servers;
     #own;
     #rules;
@@ -45723,11 +45730,12 @@ class WorkloadWait {
         let result = await waitOnce();
         if (isOnly(result, ({ workload }) => failures.get(workload) !== checks))
             result = await waitOnce();
-        if (!isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode))
-            return result;
-        for (const { workload } of this.#shortfalls ?? [])
-            this.#excused.add(workload);
-        return step_result.OK;
+        if (isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
+            for (const { workload, text } of this.#shortfalls ?? [])
+                this.#excused.set(workload, text);
+            result = step_result.OK;
+        }
+        return result.ok && this.#excused.size > 0 ? { ok: true, excused: [...this.#excused.values()] } : result;
     }
 }
 
@@ -45760,7 +45768,7 @@ async function recordBaseline(servers, node, options, turn = step/* NO_TURN */.C
             return (0,step_result/* failed */.g)(snapshot.why);
         const runners = (0,known/* valueOr */.dd)(selected.parse(results[1]), []);
         const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
-        const needsSaving = turn.release !== '' && turn.unrepaired.length === 0 && JSON.stringify(workloads.stored) !== storedBefore;
+        const needsSaving = turn.release !== '' && !turn.isDowngrade && JSON.stringify(workloads.stored) !== storedBefore;
         const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : step_result.OK;
         const counts = maxCounts(earlier.value[0] ?? {}, own);
         return saved.ok && Object.keys(counts).length > 0 ? storeOwnCounts(servers, node, counts) : saved;
@@ -47079,9 +47087,9 @@ async function awaitTurn(servers, node, own, { ifUnready, acceptsStranded, taken
         return result;
     const rules = {
         node,
-        skipsPodsNotAdmitted: acceptsStranded ?? ifUnready === 'warns',
+        skipsPodsNotAdmitted: acceptsStranded ?? (ifUnready === 'warns' && !isRemoval),
         skipsRejected: takenOut !== undefined,
-        needsOnePod: isRemoval === true && !acceptsStranded,
+        isRemoval: isRemoval === true,
         staysCordoned: staysCordoned ?? takenOut === 'this',
     };
     const wait = new WorkloadWait(servers, own, rules, turn, options);
@@ -49177,7 +49185,10 @@ var progress = __webpack_require__(32491);
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
 var bad_release = __webpack_require__(40488);
+// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
+var pods_workloads = __webpack_require__(71623);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/unready-workloads.js
+
 
 
 
@@ -49195,7 +49206,7 @@ function failForWorkloads(result, { facts, notes }) {
     const { shortfalls } = result;
     if (shortfalls === undefined)
         return { ...result, reason: `${result.reason} To continue regardless, ${goOn}.` };
-    const found = facts.state.intent.maintenance && (0,bad_release/* findBadRelease */.Kv)(facts, { release: null, shortfalls });
+    const found = facts.state.intent.maintenance && (0,bad_release/* findBadRelease */.Kv)(facts, { releases: null, shortfalls });
     if (found)
         notes.push({ code: 'bad-release', message: found.wayBack, hosts: found.hosts });
     const advice = `${DESCRIBE_POD} The cause may be unrelated to this run. To continue regardless, ${goOn}.`;
@@ -49210,6 +49221,10 @@ function describeUnready({ reason, shortfalls }, hosts, { state }) {
         ? `${(0,lists/* formatList */.ki)(names)} ${names.length === 1 ? 'has' : 'have'} not recovered`
         : 'the workloads could not be checked';
     return { ...note, failure: `The change is complete, but ${failure}.` };
+}
+function describeExcused(workloads, host) {
+    const message = `These workloads are not ready, possibly because they need a pod whose node is asleep or cordoned: ${(0,pods_workloads/* listObjects */.L)(workloads)}. Check them once that node is back.`;
+    return { code: 'workloads-not-ready', message, hosts: [host] };
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/close-baseline.js
@@ -49231,7 +49246,7 @@ async function closeBaseline(run) {
 }
 async function compareAtEnd({ view, steps, notes, options }) {
     const facts = view.facts();
-    const earlier = notes.filter(({ code }) => code === 'workloads-not-ready');
+    const earlier = notes.filter(({ failure }) => failure !== undefined);
     const isLastWaitEnough = earlier.length === 0 && steps.started.at(-1)?.action === 'await-workloads';
     if (isLastWaitEnough || (0,overridable_checks/* ignoresCheck */.Y)(facts.state.intent, 'workloads'))
         return;
@@ -50348,8 +50363,6 @@ var manual = __webpack_require__(24604);
 var former_servers = __webpack_require__(40973);
 // EXTERNAL MODULE: ./lib/core/state/observed/host.js
 var observed_host = __webpack_require__(81098);
-// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
-var workloads = __webpack_require__(71623);
 // EXTERNAL MODULE: ./lib/core/state/purge-keys.js
 var purge_keys = __webpack_require__(9775);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/way-back.js
@@ -50635,7 +50648,7 @@ async function runCommand({ version, timeoutSeconds }, host, context) {
     const disturbed = others.filter((_, index) => before[index] !== null && before[index] !== after[index]);
     if (disturbed.length === 0)
         return result;
-    const reason = `k3s also restarted, stopped or became unreachable on ${(0,workloads/* listObjects */.L)(disturbed.map(({ name }) => name))}. Limit the command to "$FLEET_ROLE_HOST".`;
+    const reason = `k3s also restarted, stopped or became unreachable on ${(0,pods_workloads/* listObjects */.L)(disturbed.map(({ name }) => name))}. Limit the command to "$FLEET_ROLE_HOST".`;
     return (0,step_result/* failed */.g)(result.ok ? reason : `${result.reason} ${reason}`);
 }
 function observeProcesses(hosts, { clients, observations }) {
@@ -50808,6 +50821,8 @@ async function executeThroughApi(step, host, context) {
         context.notes.push(...describePods(step, result));
     if (result.taints && !context.taintsAtDrain.has(step.host))
         context.taintsAtDrain.set(step.host, result.taints);
+    if (result.ok && result.excused)
+        context.notes.push(describeExcused(result.excused, step.host));
     if (result.ok || !result.hasTimedOut)
         return result;
     if (step.action === 'await-workloads' && step.ifUnready === 'warns') {
@@ -50831,11 +50846,11 @@ function describePods({ host, pods }, result) {
     const notes = [];
     if (result.ok && result.keptPods !== undefined) {
         const effect = pods === 'restart' ? 'to restart with it' : 'and were not restarted';
-        const message = `These pods stayed on ${host}, ${effect}: ${(0,workloads/* listObjects */.L)(result.keptPods)}.`;
+        const message = `These pods stayed on ${host}, ${effect}: ${(0,pods_workloads/* listObjects */.L)(result.keptPods)}.`;
         notes.push({ code: 'pods-stayed', message, hosts: [host] });
     }
     if (result.deletedPods !== undefined) {
-        const message = `As you allowed, these pods were deleted from ${host}: ${(0,workloads/* listObjects */.L)(result.deletedPods)}.`;
+        const message = `As you allowed, these pods were deleted from ${host}: ${(0,pods_workloads/* listObjects */.L)(result.deletedPods)}.`;
         notes.push({ code: 'pods-deleted', message, hosts: [host] });
     }
     return notes;

@@ -61,8 +61,9 @@ export class Pods extends FakeCluster {
     };
   }
 
-  isCordoned = (node: string): boolean => this.get('nodes', node).spec.unschedulable === true;
-  #isSchedulable = (node: string): boolean => !this.isCordoned(node) && !this.#asleep.has(node);
+  isCordoned = (node: string): boolean => this.get('nodes', node)?.spec.unschedulable === true;
+  #isSchedulable = (node: string): boolean =>
+    this.get('nodes', node) !== null && !this.isCordoned(node) && !this.#asleep.has(node);
   get schedulableNodes(): readonly string[] {
     return NODES.filter(this.#isSchedulable);
   }
@@ -223,7 +224,7 @@ export class Pods extends FakeCluster {
   #follow({ machines }: State): void {
     for (const name of NODES) {
       const isUp = machines[name].at === 'up';
-      if (isUp !== this.#asleep.has(name)) continue;
+      if (isUp !== this.#asleep.has(name) || this.get('nodes', name) === null) continue;
       if (isUp) this.#asleep.delete(name);
       else this.#asleep.add(name);
       const node = this.get('nodes', name);
@@ -258,8 +259,9 @@ export class Pods extends FakeCluster {
           const result = ['drain', 'uncordon', 'await-workloads'].includes(action) && (await real.executeStep(...call));
           const outcome = result && !result.ok ? result : { ...result, ...(await model.executeStep(...call)) };
           // The run observes the model's Nodes, which have to show the baseline that the real step has left.
-          const hasBaseline = 'fleet-role/ready-before' in (this.get('nodes', host).metadata.annotations ?? {});
-          if (action !== 'delete-node') simulation.state = withNode(simulation.state, host, { hasBaseline });
+          const hasBaseline = 'fleet-role/ready-before' in (this.get('nodes', host)?.metadata.annotations ?? {});
+          if (action === 'delete-node') this.delete('nodes', host);
+          else simulation.state = withNode(simulation.state, host, { hasBaseline });
           return outcome;
         },
       };

@@ -21,7 +21,7 @@ interface Scenario {
   readonly secondChoice?: RegExp;
 }
 
-const HEALTHY = 'The cluster works: 3 of 3 servers are healthy.';
+const HEALTHY = 'The control plane works: 3 of 3 servers are healthy.';
 const ALONE = 'No other node was changed.';
 const REVERT = /^To give the change up, revert its commit\.$/;
 /** The first words of the names of the steps that fail here. */
@@ -74,7 +74,11 @@ const SCENARIOS: readonly Scenario[] = [
       return 'rejoin mini2';
     },
     failingStep: 'await-voter mini2',
-    lines: ['The rejoin failed on mini2.', logged('mini2'), /^The cluster works: 2 of 3 .* On mini2, .* cordoned\. /],
+    lines: [
+      'The rejoin failed on mini2.',
+      logged('mini2'),
+      /^The control plane works: 2 of 3 .* On mini2, .* cordoned\. /,
+    ],
   },
   {
     name: 'a drain',

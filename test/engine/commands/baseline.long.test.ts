@@ -72,6 +72,7 @@ describe('a day after the trial of one server, an application on an agent fails'
     await owner.merge(owner.declare(FIX), pods.options);
     const fix = await owner.on.manual({ mode: 'upgrade' }, pods.options);
     expect([isGreen(fix), upgraded(owner, FIX)], textOf(fix)).toEqual([false, minis(2, 3)]);
+    expect(textOf(await owner.on.nightly(pods.options))).toContain(`k3s ${FIX} has probably broken`);
   });
 
   test.each([
@@ -95,6 +96,39 @@ describe('an upgrade', SLOW, () => {
     expect([upgraded(owner), pods.evicted, pods.isCordoned('mini3')]).toEqual([['mini2'], [], false]);
     expect(textOf(apply)).toMatch(/apps\/ingress.*may be unrelated[\s\S]*To give this release up, declare/);
     expect(isGreen(await owner.on.manual(readWayOn(apply), pods.options))).toBe(true);
+  });
+
+  test('of one server that has failed is continued by the command in its status', async () => {
+    const [owner, pods] = [await declaringOwner(true), new ScriptedPods()];
+    pods.workload('ingress', {
+      node: 'mini5',
+      health: () => (pods.releaseOf('mini1') === PATCH ? 'crashing' : undefined),
+    });
+    await owner.on.manual({ mode: 'upgrade', host: 'mini1' }, pods.options);
+    const forced = await owner.on.manual(
+      readWayOn(await owner.on.manual({ mode: 'status' }, pods.options)),
+      pods.options,
+    );
+    expect(isGreen(forced), textOf(forced)).toBe(true);
+  });
+
+  test('of one agent that has failed is undone by the steps in its report', async () => {
+    const [owner, pods] = [await declaringOwner(true), new ScriptedPods()];
+    pods.workload('network', {
+      kind: 'DaemonSet',
+      health: (node) => (node > 'mini3' && pods.releaseOf(node) === PATCH ? 'crashing' : undefined),
+    });
+    for (const host of minis(1, 2, 3)) await owner.on.manual({ mode: 'upgrade', host }, pods.options);
+    const text = textOf(await owner.on.manual({ mode: 'upgrade', host: 'mini4' }, pods.options));
+    expect(text).toMatch(
+      /again for mini4 and mini5 only.*\(mode: upgrade, host: mini4, ignore-preflight: upgrade-path\)/,
+    );
+    await owner.merge(owner.pin(OLD, 'mini4', 'mini5'), pods.options);
+    const back = await owner.on.manual(
+      { mode: 'upgrade', host: 'mini4', 'ignore-preflight': 'upgrade-path' },
+      pods.options,
+    );
+    expect([isGreen(back), pods.failingSeconds('network')], textOf(back)).toEqual([true, -1]);
   });
 
   test('of the last node alone ends the baseline', async () => {
@@ -199,6 +233,21 @@ describe('a workload does not start again after its eviction', SLOW, () => {
     const { owner, pods } = await setUp('mini4');
     const screen = await owner.session.run('drain mini4', { ...pods.options, exitCode: 1 });
     expect([screen, pods.isCordoned('mini4')]).toEqual([expect.stringContaining('apps/web has not recovered'), true]);
+  });
+
+  test('a drain names an evicted application that may depend on such a pod, and a removal stops for it', async () => {
+    const { owner, pods } = await setUp('mini5', { isTied: true, health: undefined });
+    const shop = () => ({ node: 'mini5', health: () => (pods.isUp('web') ? undefined : 'crashing') });
+    pods.workload('shop', shop());
+    expect(await owner.session.run('drain mini5', pods.options)).toContain('apps/shop');
+    await owner.session.run('uncordon mini5', pods.options);
+    pods.workload('blog', shop());
+    await owner.merge(() => owner.operator.declare('deleted', 'mini5'), pods.options);
+    const forced = await owner.on.manual(
+      { mode: 'apply', 'ignore-preflight': 'local-volumes,pod-placement' },
+      pods.options,
+    );
+    expect(forced.check.title).toMatch(/^The removal failed on mini5/);
   });
 
   test('a drain neither waits nor fails if it can run only on that node, nor for what depends on it', async () => {

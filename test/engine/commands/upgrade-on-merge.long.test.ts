@@ -96,7 +96,7 @@ describe.each([
     expect(summaryOf(failed).split(/ *\n+/).slice(0, 5)).toEqual([
       `The upgrade to ${NEW} failed on ${names(2)}, which is back on ${OLD}.`,
       `k3s on ${names(2)} logged: no space left on device`,
-      'The cluster works: 3 of 3 servers are healthy. No other node was changed.',
+      'The control plane works: 3 of 3 servers are healthy. No other node was changed.',
       '- To retry, fix that and run the workflow (mode: upgrade).',
       '- To give this release up, revert its commit.',
     ]);

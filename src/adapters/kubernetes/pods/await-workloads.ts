@@ -71,9 +71,9 @@ async function awaitTurn(
 
   const rules = {
     node,
-    skipsPodsNotAdmitted: acceptsStranded ?? ifUnready === 'warns',
+    skipsPodsNotAdmitted: acceptsStranded ?? (ifUnready === 'warns' && !isRemoval),
     skipsRejected: takenOut !== undefined,
-    needsOnePod: isRemoval === true && !acceptsStranded,
+    isRemoval: isRemoval === true,
     staysCordoned: staysCordoned ?? takenOut === 'this',
   };
   const wait = new WorkloadWait(servers, own, rules, turn, options);

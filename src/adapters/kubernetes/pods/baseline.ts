@@ -50,10 +50,10 @@ export async function readUpgradeBaseline(servers: Servers, now: number): Promis
   const stored = await runQuery(servers, UPGRADE_BASELINE);
   if (stored.kind === 'unknown') return stored;
   try {
-    const { release, savedAt, ready, revisions } = JSON.parse(stored.value[0] ?? '');
+    const { releases, savedAt, ready, revisions } = JSON.parse(stored.value[0] ?? '');
     const isCurrent = now - savedAt < EXPIRY_DAYS * 86_400_000;
     const counts = parseBaseline(JSON.stringify(ready)) ?? {};
-    return known(isCurrent ? { release: String(release), ready: counts, revisions: [...revisions] } : null);
+    return known(isCurrent ? { releases: [...releases], ready: counts, revisions: [...revisions] } : null);
   } catch {
     return known(null);
   }

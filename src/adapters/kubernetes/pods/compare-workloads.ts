@@ -46,7 +46,7 @@ export async function observeDamage(
   if (snapshot.kind === 'unknown') return null;
   const baseline = valueOr(stored, null);
   const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, upgraded, snapshot.value, now);
-  return { release: baseline?.release ?? null, shortfalls };
+  return { releases: baseline?.releases ?? null, shortfalls };
 }
 
 /** Gives the run the baseline of the upgrade that it continues, unless it has that already. */
@@ -65,8 +65,8 @@ export class WorkloadWait {
   /** As of the last check that could list the pods. */
   snapshot: PodSnapshot | null = null;
   #shortfalls: readonly Shortfall[] | null = null;
-  /** The workloads that have had their time, but may only be waiting for an absent node. */
-  readonly #excused = new Set<string>();
+  /** The workloads that have had their time, but may only be waiting for an absent node, each with its text. */
+  readonly #excused = new Map<string, string>();
   readonly #servers: Servers;
   readonly #own: Counts;
   readonly #rules: Omit<Comparison, keyof PodSnapshot>;
@@ -123,8 +123,10 @@ export class WorkloadWait {
     let result = await waitOnce();
     // A workload that has failed only while the run waited for another has not had its time yet.
     if (isOnly(result, ({ workload }) => failures.get(workload) !== checks)) result = await waitOnce();
-    if (!isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) return result;
-    for (const { workload } of this.#shortfalls ?? []) this.#excused.add(workload);
-    return OK;
+    if (isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
+      for (const { workload, text } of this.#shortfalls ?? []) this.#excused.set(workload, text);
+      result = OK;
+    }
+    return result.ok && this.#excused.size > 0 ? { ok: true, excused: [...this.#excused.values()] } : result;
   }
 }

@@ -37,9 +37,8 @@ export async function recordBaseline(
     // Only a drain that waits for runners requires a valid selector.
     const runners = valueOr(selected.parse(results[1]), []);
     const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
-    // While a release is given up, a failure is probably due to that one, and not to the release that replaces it.
-    const needsSaving =
-      turn.release !== '' && turn.unrepaired.length === 0 && JSON.stringify(workloads.stored) !== storedBefore;
+    // A failure on the way back is due to the release that is given up.
+    const needsSaving = turn.release !== '' && !turn.isDowngrade && JSON.stringify(workloads.stored) !== storedBefore;
     const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : OK;
     // A second drain finds some pods already evicted, so it lowers no count.
     const counts = maxCounts(earlier.value[0] ?? {}, own);

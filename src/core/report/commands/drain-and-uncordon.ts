@@ -38,7 +38,10 @@ export function summarizeDrainOrUncordon(
   }
   if (isDrain) {
     const next = `When you have finished with the machine, run ${quoteCommands(uncordon(host))}.`;
-    return { body: [`Done: ${host} is taken out, and can be turned off.`, ...caveats, ...firstFinding, next] };
+    const result = plan.notes.some(({ failure }) => failure !== undefined)
+      ? `${host} stays taken out. Repair that workload, and repeat the drain before you turn the machine off.`
+      : `Done: ${host} is taken out, and can be turned off.`;
+    return { body: [result, ...caveats, ...firstFinding, next] };
   }
   const takesPods = caveats.length === 0 && !hasGainedTaint(plan, host);
   return { body: [`Done: ${host} is ${takesPods ? 'back in service' : 'ready'}.`, ...caveats, ...firstFinding] };

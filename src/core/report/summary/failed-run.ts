@@ -82,7 +82,7 @@ export function describeHealth(health: ClusterHealth | undefined): string {
   const works = healthy > 0 && healthy + unknown.length >= quorumOf(servers);
   const all = servers + Number(health.lacksMember === true);
   const share = `${healthy} of ${count(all, 'server')} ${healthy === 1 || all === 1 ? 'is' : 'are'} healthy`;
-  return `The cluster ${works ? 'works' : 'may not work'}: ${share}${doubt}.`;
+  return `The control plane ${works ? 'works' : 'may not work'}: ${share}${doubt}.`;
 }
 
 /** What the run has changed apart from `failedHost`. A step that has failed may have had its effect nevertheless. */

@@ -3,7 +3,7 @@
 //
 //   The upgrade to v1.35.6 failed on mini2, which is back on v1.35.5.
 //   k3s on mini2 logged: no space left on device
-//   The cluster works: 3 of 3 servers are healthy. No other node was changed.
+//   The control plane works: 3 of 3 servers are healthy. No other node was changed.
 //   - To retry, fix that and run the workflow (mode: upgrade).
 //   - To give this release up, revert its commit.
 //

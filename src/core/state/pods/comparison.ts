@@ -29,8 +29,8 @@ export interface Comparison extends PodSnapshot {
   readonly skipsPodsNotAdmitted?: boolean;
   /** Whether to disregard every pod that the scheduler has rejected, because a node that it may need is taken out. */
   readonly skipsRejected?: boolean;
-  /** Whether an own workload needs one ready pod all the same, because its node will not return. */
-  readonly needsOnePod?: boolean;
+  /** The node will not return. Unless `skipsPodsNotAdmitted`, each own workload needs one ready pod all the same. */
+  readonly isRemoval?: boolean;
   /** Whether the node is still cordoned when the wait ends, because it is taken out or has another client's cordon. */
   readonly staysCordoned?: boolean;
   /** The nodes whose pods may fail until the run has replaced their release. */
@@ -98,7 +98,8 @@ function describeShortfall([expected, demand]: Doubt, awaited: readonly Pod[], c
   const { before, pods, isOwn } = expected;
   const excused = pods.length - countReady(pods) - awaited.length;
   const wanted = countWantedPods(expected, demand.value, comparison);
-  const least = isOwn && comparison.needsOnePod && !expected.isPartial ? Math.min(wanted, 1) : 0;
+  const least =
+    isOwn && comparison.isRemoval && !comparison.skipsPodsNotAdmitted && !expected.isPartial ? Math.min(wanted, 1) : 0;
   const needed = Math.max(least, Math.min(before, wanted - excused));
   if (isOwn && needed > 0 && demand.value?.isEditPending) return 'its rollout has not begun';
   const ready = Math.min(countReady(pods), demand.value?.ready ?? Number.POSITIVE_INFINITY);
@@ -147,10 +148,10 @@ function isExcused(pod: Pod, { isOwn }: Expectation, comparison: Comparison): bo
  * An application fails while its database is on a sleeping laptop, or fits only a cordoned node. Nothing shows such a
  * dependency. A laptop may sleep for days, so it excuses only the pods in the namespace of the workload that it holds.
  */
-function createDependencyTest(doubts: readonly Doubt[], { node, nodes }: Comparison): (pod: Pod) => boolean {
+function createDependencyTest(doubts: readonly Doubt[], { node, nodes, isRemoval }: Comparison): (pod: Pod) => boolean {
   const asleep = nodes.flatMap((each) => (isAsleep(each, node) ? each.name : []));
   const down = doubts.flatMap(([{ pods }]) => (countReady(pods) === 0 ? pods : []));
-  const waitsForCordon = down.some(isRejected) && nodes.some(({ unschedulable }) => unschedulable);
+  const waitsForCordon = !isRemoval && down.some(isRejected) && nodes.some(({ unschedulable }) => unschedulable);
   const waitingForLaptop = down.filter((pod) =>
     isRejected(pod) ? asleep.length > 0 : pod.claims.length > 0 && asleep.includes(pod.node),
   );
@@ -184,7 +185,7 @@ export function findLastingShortfalls(
 
 /** The workloads that have failed since an unfinished upgrade began. */
 export interface Damage {
-  /** The release for which their baseline was stored. Null if only a Node had counts. */
-  readonly release: string | null;
+  /** The releases for which their baseline was stored. Null if any release of an unfinished upgrade may be at fault. */
+  readonly releases: readonly string[] | null;
   readonly shortfalls: readonly Shortfall[];
 }

@@ -15,16 +15,17 @@ import { type Comparison, isInDoubt } from './comparison.js';
 import { hasServerLabel } from './node-changes.js';
 import { isReplica } from './workloads.js';
 
-/** The baseline that the cluster stores while an upgrade to `release` is unfinished. */
+/** The baseline that the cluster stores while an upgrade is unfinished. */
 export interface UpgradeBaseline extends Baseline {
-  readonly release: string;
+  /** The release of that upgrade, and then those that were to fix it. */
+  readonly releases: readonly string[];
 }
 
 /** What a run remembers of the workloads between its steps. */
 export class WorkloadWatch {
   #baseline = NO_BASELINE;
-  /** The release that any damage since the baseline would be due to. Null until the run has decided on a stored one. */
-  #release: string | null = null;
+  /** The releases that were installed since the baseline. Null until the run has decided on a stored one. */
+  #releases: readonly string[] | null = null;
   #overdue: Counts = {};
   /** The UIDs of the pods that existed before the latest drain. Null before the first. */
   #uids: ReadonlySet<string> | null = null;
@@ -40,12 +41,12 @@ export class WorkloadWatch {
   }
 
   get stored(): UpgradeBaseline {
-    return { release: this.#release ?? '', ...this.#baseline };
+    return { releases: this.#releases ?? [], ...this.#baseline };
   }
 
   /** Whether `resume` has yet to be given the stored baseline. An override accepts the workloads as they are now. */
   mayResume({ release, isOverridden }: Turn): boolean {
-    return this.#release === null && release !== '' && !isOverridden;
+    return this.#releases === null && release !== '' && !isOverridden;
   }
 
   /**
@@ -53,10 +54,10 @@ export class WorkloadWatch {
    * got its release, or if a playbook has finished its upgrade.
    */
   resume(stored: UpgradeBaseline | null, { release, releases, unrepaired }: Turn): void {
-    this.#release = release;
-    if (stored === null || !releases.includes(stored.release)) return;
-    if (stored.release !== release && releases.length === 1 && unrepaired.length === 0) return;
-    this.#release = stored.release;
+    this.#releases = [];
+    if (stored === null || !stored.releases.some((each) => releases.includes(each))) return;
+    if (!stored.releases.includes(release) && releases.length === 1 && unrepaired.length === 0) return;
+    this.#releases = stored.releases;
     this.#baseline = { ready: maxCounts(stored.ready, this.#baseline.ready), revisions: stored.revisions };
   }
 
@@ -65,20 +66,18 @@ export class WorkloadWatch {
     const { baseline, own } = extendBaseline(this.#baseline, snapshot, target);
     this.#baseline = baseline;
     this.#uids = new Set(snapshot.pods.map(({ uid }) => uid));
-    if (turn.release !== '' && !this.#replacesRelease(turn)) this.#release = turn.release;
+    if (turn.release !== '') this.#releases = [...new Set(this.#releases).add(turn.release)];
     return own;
   }
 
   /** While a node still runs a release that is being replaced, any workload may fail, so only the own ones count. */
   listDoubts(own: Counts, comparison: Comparison, turn: Turn): readonly Expectation[] {
-    const isRepairing = turn.unrepaired.length > 0 || this.#replacesRelease(turn);
+    const isRepairing =
+      turn.unrepaired.length > 0 ||
+      this.#releases?.some((each) => each !== turn.release && turn.outgoingReleases.includes(each));
     return listExpectations(isRepairing ? NO_BASELINE : this.#baseline, own, comparison.node, comparison).filter(
       isInDoubt,
     );
-  }
-
-  #replacesRelease({ release, outgoingReleases }: Turn): boolean {
-    return this.#release !== null && this.#release !== release && outgoingReleases.includes(this.#release);
   }
 
   /** The run goes on without these workloads. The later nodes do not wait for them again, but the run's end does. */

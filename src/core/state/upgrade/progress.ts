@@ -207,6 +207,7 @@ export function describeTurn(facts: Facts, host?: HostFacts): Turn | undefined {
     unrepaired: nodesOf(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
     upgradedRole: isUpgraded ? host.host.role : null,
     release: (upgrades && target) || '',
+    isDowngrade: host !== undefined && runsNewerVersion(host),
     releases: releasesOf(working),
     outgoingReleases: releasesOf(working.filter(runsOtherVersion)),
     isOverridden: ignoresCheck(intent, 'workloads'),

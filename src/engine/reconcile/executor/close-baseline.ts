@@ -24,7 +24,7 @@ export async function closeBaseline(run: ClusterRun): Promise<void> {
  */
 async function compareAtEnd({ view, steps, notes, options }: ClusterRun): Promise<void> {
   const facts = view.facts();
-  const earlier = notes.filter(({ code }) => code === 'workloads-not-ready');
+  const earlier = notes.filter(({ failure }) => failure !== undefined);
   const isLastWaitEnough = earlier.length === 0 && steps.started.at(-1)?.action === 'await-workloads';
   if (isLastWaitEnough || ignoresCheck(facts.state.intent, 'workloads')) return;
   const result = await options.cluster.awaitBaseline(facts.members.apiServers);

@@ -7,6 +7,7 @@ import type { StepResult } from '#core/operations/step-result.js';
 import { findBadRelease } from '#core/plan/restart/maintenance/bad-release.js';
 import { commandOf } from '#core/preflight/scope.js';
 import type { Facts } from '#core/state/facts.js';
+import { listObjects } from '#core/state/pods/workloads.js';
 import { ignoresCheck } from '#core/state/restart/overridable-checks.js';
 import { formatList } from '#core/text/lists.js';
 import type { StepContext } from './step-context.js';
@@ -25,7 +26,7 @@ export function failForWorkloads(result: StepResult, { facts, notes }: StepConte
   const { shortfalls } = result;
   if (shortfalls === undefined) return { ...result, reason: `${result.reason} To continue regardless, ${goOn}.` };
 
-  const found = facts.state.intent.maintenance && findBadRelease(facts, { release: null, shortfalls });
+  const found = facts.state.intent.maintenance && findBadRelease(facts, { releases: null, shortfalls });
   if (found) notes.push({ code: 'bad-release', message: found.wayBack, hosts: found.hosts });
   const advice = `${DESCRIBE_POD} The cause may be unrelated to this run. To continue regardless, ${goOn}.`;
   return { ...result, reason: `${result.reason} ${advice}` };
@@ -40,4 +41,9 @@ export function describeUnready({ reason, shortfalls }: Failure, hosts: readonly
     ? `${formatList(names)} ${names.length === 1 ? 'has' : 'have'} not recovered`
     : 'the workloads could not be checked';
   return { ...note, failure: `The change is complete, but ${failure}.` };
+}
+
+export function describeExcused(workloads: readonly string[], host: string): Note {
+  const message = `These workloads are not ready, possibly because they need a pod whose node is asleep or cordoned: ${listObjects(workloads)}. Check them once that node is back.`;
+  return { code: 'workloads-not-ready', message, hosts: [host] };
 }

@@ -59,7 +59,7 @@ test.each([
   const lines = [
     headline,
     'k3s on n2 logged: no space left on device',
-    'The cluster works: 3 of 3 servers are healthy. No other node was changed.',
+    'The control plane works: 3 of 3 servers are healthy. No other node was changed.',
   ];
   const list = CHOICES.map((choice) => `- ${choice}`);
   const { title, summary } = checkRunOutput(report, null);
@@ -93,9 +93,12 @@ test.each<[Partial<Goal>[], Partial<PlannedStep>, string]>([
 });
 
 test.each<[Partial<ClusterHealth> | undefined, string]>([
-  [{ healthy: 2 }, 'The cluster works: 2 of 3 servers are healthy.'],
-  [{ healthy: 2, unknown: ['n3'] }, 'The cluster works: 2 of 3 servers are healthy, and the state of n3 is unknown.'],
-  [{ healthy: 0 }, 'The cluster may not work: 0 of 3 servers are healthy.'],
+  [{ healthy: 2 }, 'The control plane works: 2 of 3 servers are healthy.'],
+  [
+    { healthy: 2, unknown: ['n3'] },
+    'The control plane works: 2 of 3 servers are healthy, and the state of n3 is unknown.',
+  ],
+  [{ healthy: 0 }, 'The control plane may not work: 0 of 3 servers are healthy.'],
   [{ isApiUp: false }, 'The Kubernetes API is down.'],
   [{ isApiUp: false, unknown: ['n3'] }, 'The Kubernetes API did not answer, and the state of n3 is unknown.'],
   [undefined, 'The state of the cluster is unknown.'],

@@ -32,11 +32,18 @@ interface BadRelease {
   readonly cause: string;
   /** A sentence. */
   readonly wayBack: string;
+  /** The operator's choices: to continue, unless the release has been reverted, or to take that way back. */
+  readonly advice: string;
 }
 
 export function findBadRelease(facts: Facts, damage: Damage | null): BadRelease | null {
   if (damage === null || damage.shortfalls.length === 0) return null;
-  const suspects = listSuspectHosts(facts).filter((host) => runsVersion(host, damage.release ?? host.nodeVersion));
+  // While a node runs a release that a later one is to fix, that earlier release is at fault.
+  const all = listSuspectHosts(facts);
+  const release = (damage.releases ?? all.map((host) => host.nodeVersion)).find((each) =>
+    all.some((host) => runsVersion(host, each)),
+  );
+  const suspects = all.filter((host) => runsVersion(host, release ?? ''));
   // A release may break only the agents, but a server may break a pod on any node.
   const failing = new Set(damage.shortfalls.flatMap(({ nodes }) => nodes));
   const affected = suspects.filter(({ host }) => failing.has(host.nodeName ?? ''));
@@ -50,28 +57,22 @@ export function findBadRelease(facts: Facts, damage: Damage | null): BadRelease 
     ? adviseGoingBack(facts, upgrade, targetVersionOf, '').text
     : describeWayBack(facts, record, upgrade, broken);
   const workloads = listObjects(damage.shortfalls.map(({ workload }) => workload));
+  const wayBack = `To give this release up, ${steps}`;
+  const goOn = quoteCommands({ ...upgrade, ignorePreflight: withIgnoredChecks('workloads') });
   return {
     release: broken.nodeVersion,
     hosts: namesOf(suspects),
     cause: `k3s ${broken.nodeVersion} has probably broken ${workloads}, which worked before the upgrade of ${listOf(suspects)}.`,
-    wayBack: `To give this release up, ${steps}`,
+    wayBack,
+    advice: runsNewerVersion(broken) ? wayBack : `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`,
   };
-}
-
-/** The operator's two choices. After a revert, there is no upgrade left to continue. */
-function advise(facts: Facts, { wayBack, hosts }: BadRelease): string {
-  if (facts.hosts.some((host) => hosts.includes(host.name) && runsNewerVersion(host))) return wayBack;
-  const goOn = quoteCommands({ ...UPGRADE, ignorePreflight: withIgnoredChecks('workloads') });
-  return `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`;
 }
 
 /** At most one note. It replaces the one on the unfinished upgrade, which would first advise to wait. */
 export function badReleaseNotes(facts: Facts, damage: Damage | null): readonly Note[] {
   const found = findBadRelease(facts, damage);
   if (found === null) return [];
-  return [
-    { code: 'bad-release', message: `${found.cause} ${advise(facts, found)}`, hosts: found.hosts, remedy: MANUAL },
-  ];
+  return [{ code: 'bad-release', message: `${found.cause} ${found.advice}`, hosts: found.hosts, remedy: MANUAL }];
 }
 
 /** Whether the run would install a release on further nodes. If a node has just got it, that node's own wait decides. */
@@ -88,6 +89,6 @@ export function checkRelease(
 ): readonly CheckResult[] {
   const found = findBadRelease(facts, damage);
   if (found === null || !changing.some((host) => targetVersionOf(host) === found.release)) return [];
-  const result = createResultBuilder('workloads')('failure', [], found.cause, advise(facts, found));
+  const result = createResultBuilder('workloads')('failure', [], found.cause, found.advice);
   return [{ ...result, namesOverride: true }];
 }

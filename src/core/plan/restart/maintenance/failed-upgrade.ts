@@ -20,6 +20,7 @@ import {
   describeApplyAfterEdit,
   describeFaultOfHost,
   describeRestore,
+  describeTakingAgentsBack,
   describeTakingAllBack,
   describeWayBack,
 } from './go-back-advice.js';
@@ -91,6 +92,9 @@ function adviseGivingUp(
     const waiting = facts.hosts.filter(
       (each) => each !== host && runsOlderVersion(each) && runsVersion(each, previous),
     );
+    // An apply does not take back an agent on which k3s works.
+    if (host.isInService && !isRestored)
+      return describeTakingAgentsBack(facts, command, [host, ...waiting], () => previous);
     return `${declareAgainFor([host, ...waiting], previous)}${then}`;
   }
   // An apply does not take back the nodes on which the release works.

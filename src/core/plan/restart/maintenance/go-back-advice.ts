@@ -143,7 +143,7 @@ export function describeTakingAllBack(
   return adviseGoingBack(facts, upgrade, () => previous, declareAgain(failed, previous)).text;
 }
 
-function describeTakingAgentsBack(
+export function describeTakingAgentsBack(
   facts: Facts,
   upgrade: MaintenanceCommand,
   agents: readonly [HostFacts, ...HostFacts[]],

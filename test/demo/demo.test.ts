@@ -21,7 +21,7 @@ test('npm run demo shows each trigger of the Action on Macs, and leaves no files
   expect(plan).toMatch(/\+ +mini4: .*✔ Check run "fleet-role plan".*Promote mini4.*3 → 4 → 3/s);
   expect(merge).toMatch(/✔.*\n.*Applied: Promote mini4.*\n\n/);
   expect(rollback).toMatch(
-    /✖.*\n {2}│ The promotion failed on mini5, which is back in service\.\n {2}│ k3s on mini5 logged: .*\n {2}│ The control plane works: .*\n {2}│ - To retry, .*\n {2}│ - To give .*\n\n[^✖]*✔/,
+    /✖.*\n {2}│ The promotion failed on mini5, which is back in service\.\n {2}│ k3s on mini5 logged: .*\n {2}│ The control plane works: [^-]*\n {2}│ - To retry, .*\n {2}│ - To give .*\n\n[^✖]*✔/,
   );
   expect(rejoin).toMatch(/✔.*Applied: Rejoin mini2/s);
   expect(off).toMatch(/✔.*Applied: Stop managing/s);

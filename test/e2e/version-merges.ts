@@ -90,7 +90,9 @@ export async function expectCrashToBeRolledBack(subject: Omit<UpgradingFleet, 'c
   const shown = summary.split('<details')[0].replaceAll('`', '');
   expect
     .soft(shown)
-    .toMatch(/logged: panic: \S+ cannot start.*The cluster works.*- To retry.*- To give this release up, revert/s);
+    .toMatch(
+      /logged: panic: \S+ cannot start.*The control plane works.*- To retry.*- To give this release up, revert/s,
+    );
 
   const unrelated = await managed.propose(() => managed.shell("echo 'timezone: UTC' >>inventory/group_vars/all.yml"));
   expect([unrelated.run.outputs.result, managed.lastCheckRun.conclusion]).toEqual(['refused', 'failure']);

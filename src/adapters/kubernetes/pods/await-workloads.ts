@@ -117,11 +117,7 @@ export async function awaitBaseline(servers: Servers, options: StepOptions, turn
   const { workloads } = options;
   const resumed = await resumeBaseline(servers, turn, options);
   if (!resumed.ok || workloads.isEmpty) return resumed;
-  return new WorkloadWait(
-    servers,
-    turn === NO_TURN ? workloads.overdue : {},
-    { node: '' },
-    turn,
-    options,
-  ).awaitReturn();
+  // The upgrade that follows a role change does not answer for what that has reported already.
+  const overdue = turn === NO_TURN ? workloads.overdue : {};
+  return new WorkloadWait(servers, overdue, { node: '' }, turn, options).awaitReturn();
 }

@@ -151,7 +151,8 @@ function isExcused(pod: Pod, { isOwn }: Expectation, comparison: Comparison): bo
 function createDependencyTest(doubts: readonly Doubt[], { node, nodes, isRemoval }: Comparison): (pod: Pod) => boolean {
   const asleep = nodes.flatMap((each) => (isAsleep(each, node) ? each.name : []));
   const down = doubts.flatMap(([{ pods }]) => (countReady(pods) === 0 ? pods : []));
-  const waitsForCordon = !isRemoval && down.some(isRejected) && nodes.some(({ unschedulable }) => unschedulable);
+  const waitsForCordon =
+    !isRemoval && down.some(isRejected) && nodes.some(({ ready, unschedulable }) => ready && unschedulable);
   const waitingForLaptop = down.filter((pod) =>
     isRejected(pod) ? asleep.length > 0 : pod.claims.length > 0 && asleep.includes(pod.node),
   );

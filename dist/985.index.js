@@ -44668,7 +44668,7 @@ function isExcused(pod, { isOwn }, comparison) {
 function createDependencyTest(doubts, { node, nodes, isRemoval }) {
     const asleep = nodes.flatMap((each) => (isAsleep(each, node) ? each.name : []));
     const down = doubts.flatMap(([{ pods }]) => (countReady(pods) === 0 ? pods : []));
-    const waitsForCordon = !isRemoval && down.some(isRejected) && nodes.some(({ unschedulable }) => unschedulable);
+    const waitsForCordon = !isRemoval && down.some(isRejected) && nodes.some(({ ready, unschedulable }) => ready && unschedulable);
     const waitingForLaptop = down.filter((pod) => isRejected(pod) ? asleep.length > 0 : pod.claims.length > 0 && asleep.includes(pod.node));
     return (pod) => (0,pods_workloads/* isEvictable */.ex)(pod) &&
         pod.phase === 'Running' &&
@@ -47129,7 +47129,8 @@ async function awaitBaseline(servers, options, turn = step/* NO_TURN */.CS) {
     const resumed = await resumeBaseline(servers, turn, options);
     if (!resumed.ok || workloads.isEmpty)
         return resumed;
-    return new WorkloadWait(servers, turn === step/* NO_TURN */.CS ? workloads.overdue : {}, { node: '' }, turn, options).awaitReturn();
+    const overdue = turn === step/* NO_TURN */.CS ? workloads.overdue : {};
+    return new WorkloadWait(servers, overdue, { node: '' }, turn, options).awaitReturn();
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/execute-step.js
@@ -50727,8 +50728,8 @@ async function recordBaselineIfNotDrained(step, host, context) {
     if (!(0,step_properties/* restartsService */.qM)(step) || host.did('drain') || !host.isInService || nodeName === null)
         return step_result.OK;
     const { facts, clients } = context;
-    const result = await clients.cluster.recordBaseline(apiServersFor(facts, host.name), nodeName, (0,progress/* describeTurn */.FX)(facts, host));
-    return failForWorkloads(result, context);
+    const through = apiServersFor(facts, host.name);
+    return failForWorkloads(await clients.cluster.recordBaseline(through, nodeName, (0,progress/* describeTurn */.FX)(facts, host)), context);
 }
 function dispatch(step, host, context) {
     if ((0,step_properties/* isRunnerStep */.zZ)(step))

@@ -222,6 +222,18 @@ describe('a workload does not start again after its eviction', SLOW, () => {
     expect([next.plan, next.apply].map(isGreen)).toEqual([true, true]);
   });
 
+  test('a server that is replaced leaves regardless, and the run is red', async () => {
+    const { owner, pods } = await setUp('mini3');
+    const { apply } = await owner.merge(() => {
+      owner.operator.declare('server', 'mini4');
+      owner.operator.declare('deleted', 'mini3');
+    }, pods.options);
+    expect([apply.check.title, pods.get('nodes', 'mini3')]).toEqual([
+      expect.stringContaining('apps/web has not'),
+      null,
+    ]);
+  });
+
   test('a move is green if it does by the end of the run', async () => {
     const { owner, pods, image } = await setUp('mini4');
     image.isPulled = () => pods.seconds > 900;

@@ -9,8 +9,9 @@ import { known, valueOr } from '#core/state/observed/known.js';
 import { maxCounts } from '#core/state/pods/baseline.js';
 import { despiteOutage } from '../kubectl/api-outage.js';
 import type { Servers } from '../kubectl/failover.js';
+import { runQuery } from '../kubectl/query.js';
 import type { StepOptions } from '../options.js';
-import { ownCountsQuery, storeOwnCounts, storeUpgradeBaseline } from './baseline.js';
+import { storeOwnCounts, storeUpgradeBaseline } from './baseline.js';
 import { readPods, resumeBaseline, WorkloadWait } from './compare-workloads.js';
 import { runnerQuery } from './workloads.js';
 
@@ -27,21 +28,17 @@ export async function recordBaseline(
   if (compared.ok && turn !== NO_TURN && !turn.isOverridden && !workloads.isEmpty) compared = await wait.awaitReturn();
   if (!compared.ok) return compared;
 
-  const [annotation, selected] = [ownCountsQuery(node), runnerQuery(options.runnerSelector)];
   const recorded = await despiteOutage(options, async () => {
     const snapshot = wait.snapshot ? known(wait.snapshot) : await readPods(servers);
-    const results = await servers.run([annotation, selected]);
-    const earlier = annotation.parse(results[0]);
-    if (earlier.kind === 'unknown') return failed(earlier.why);
     if (snapshot.kind === 'unknown') return failed(snapshot.why);
     // Only a drain that waits for runners requires a valid selector.
-    const runners = valueOr(selected.parse(results[1]), []);
+    const runners = valueOr(await runQuery(servers, runnerQuery(options.runnerSelector)), []);
     const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
     // A failure on the way back is due to the release that is given up.
     const needsSaving = turn.release !== '' && !turn.isDowngrade && JSON.stringify(workloads.stored) !== storedBefore;
     const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : OK;
     // A second drain finds some pods already evicted, so it lowers no count.
-    const counts = maxCounts(earlier.value[0] ?? {}, own);
+    const counts = maxCounts(snapshot.value.nodes.find(({ name }) => name === node)?.ownCounts ?? {}, own);
     return saved.ok && Object.keys(counts).length > 0 ? storeOwnCounts(servers, node, counts) : saved;
   });
   return recorded.ok ? OK : failed(`Could not record which workloads of ${node} are ready: ${recorded.reason}.`);

@@ -4951,18 +4951,18 @@ function describeUnknownNodes(names) {
 /* harmony export */   U: () => (/* binding */ findVersionDifferences)
 /* harmony export */ });
 /* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(94834);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
-/* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37955);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74053);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67322);
+/* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(37955);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(32491);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38668);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38668);
 
 
 
@@ -4977,25 +4977,25 @@ function describeUnknownNodes(names) {
 
 
 function findVersionDifferences(facts, versions) {
-    if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.target)
+    if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.target)
         return [];
-    const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeferred */ .uF)(facts, host) && !isAhead(facts, host));
+    const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__/* .isDeferred */ .uF)(facts, host) && !isAhead(facts, host));
     const differences = hosts.flatMap((host) => {
         const declared = host.host.k3sVersion;
         const running = host.node?.version ?? versions?.get(host.name);
-        if (!declared || !running || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .versionsDiffer */ .Oi)(declared.text, running))
+        if (!declared || !running || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(declared.text, running))
             return [];
         return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
     });
     return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
         const group = entries.map(({ host }) => host);
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group) };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group) };
     });
 }
-const findOldestServerVersion = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__/* .serverVersions */ .H)(facts).values()));
+const findOldestServerVersion = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_8__/* .serverVersions */ .H)(facts).values()));
 function isAhead(facts, host) {
     const isAgent = host.isUp('agent') && !host.entry.leaving;
-    return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
+    return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
 }
 function findAgentsAhead(facts) {
     const oldest = findOldestServerVersion(facts);
@@ -5003,45 +5003,45 @@ function findAgentsAhead(facts) {
     return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
         const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
         const [hosts, upgrade] = [(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group), { kind: 'maintenance', mode: 'upgrade' }];
-        const adoption = facts.isKnownUnadopted ? [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ] : [];
-        const isWithinReach = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(version) === ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(oldest) ?? 0) + 1;
+        const adoption = facts.isKnownUnadopted ? [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ] : [];
+        const isWithinReach = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(version) === ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(oldest) ?? 0) + 1;
         if (isWithinReach &&
-            facts.hosts.some((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isNewerMinor */ .jO)(host.declaredVersion, host.nodeVersion)))
-            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
-        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(oldest));
-        const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}, and ` : '';
+            facts.hosts.some((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isNewerMinor */ .jO)(host.declaredVersion, host.nodeVersion)))
+            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
+        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(oldest));
+        const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}, and ` : '';
         const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_9__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
     });
 }
 function describeFix(facts, hosts) {
-    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .findUpgradeFaults */ .VH)(facts, host));
+    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .findUpgradeFaults */ .VH)(facts, host));
     const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
-    if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsHaltedRelease */ .CJ)(facts, hosts))
-        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+    if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsHaltedRelease */ .CJ)(facts, hosts))
+        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseDowngradeOf */ .zF)(hosts)}`;
     if (isDowngrade)
-        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngradeOf */ .zF)(hosts)}`;
-    const tooOld = hosts.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(host.nodeVersion, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .OLDEST_SUPPORTED */ .nq));
+        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+    const tooOld = hosts.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(host.nodeVersion, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
-        return (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
+        return (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (faults[0] !== undefined)
         return faults[0].message;
     const issue = hosts
         .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_6__/* .findUpgradeIssues */ ._L)(facts, host))
+        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .findUpgradeIssues */ ._L)(facts, host))
         .find(({ isInferred }) => !isInferred);
     if (issue !== undefined)
         return `${issue.cause} ${issue.fix}`;
-    const manual = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findManualUpgrade */ .AH)(facts);
+    const manual = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findManualUpgrade */ .AH)(facts);
     if (manual !== undefined)
-        return `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .explainManualRestart */ .Hb)(manual)} ${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseManualRestart */ .Uo)('upgrade')}`;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
+        return `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_2__/* .explainManualRestart */ .Hb)(manual)} ${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseManualRestart */ .Uo)('upgrade')}`;
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
         const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
-        return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
+        return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
     }
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .upgradesOnApply */ .$c)(facts))
-        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
-    return `Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts))
+        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
+    return `Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
 
 
@@ -9644,13 +9644,13 @@ function listSourceNames(short, before, after) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35498);
 /* harmony import */ var _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99432);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
-/* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67322);
-/* harmony import */ var _tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37955);
-/* harmony import */ var _upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32729);
-/* harmony import */ var _upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97711);
-/* harmony import */ var _variable_reader_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22524);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(71185);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3126);
+/* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67322);
+/* harmony import */ var _tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(37955);
+/* harmony import */ var _upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32729);
+/* harmony import */ var _upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(97711);
+/* harmony import */ var _variable_reader_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22524);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(71185);
 
 
 
@@ -9685,15 +9685,15 @@ function upgradePathWarnings({ before, after, kept }, pairs, change) {
         return [];
     const { file, line } = pairs[0]?.host.k3sVersion ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
     const context = {
-        ...(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .exposuresByRole */ .gZ)(kept.map(({ host }) => host)),
+        ...(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_7__/* .exposuresByRole */ .gZ)(kept.map(({ host }) => host)),
         upgradesOnApply: after.settings?.upgradesOnApply,
     };
     const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
-    const agents = datastore === null || (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .mayGoBackInPlace */ .rc)(from, to, datastore === 'etcd')
+    const agents = datastore === null || (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_7__/* .mayGoBackInPlace */ .rc)(from, to, datastore === 'etcd')
         ? ''
         : ` If it has failed only on agents, take only those back: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/trouble/upgrade-problems.md#take-the-agents-back')}.`;
-    const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngrade */ .gV)(from, to, datastore)}${agents}`;
-    return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
+    const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseDowngrade */ .gV)(from, to, datastore)}${agents}`;
+    return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_7__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
         return { code: 'upgrade-path', message, file, line, hosts };
     });
@@ -9706,45 +9706,45 @@ function versionChangeWarning(pairs, { from, to, hosts }, advice) {
     const { file, line } = declared ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
     return { code: 'version-change', message, file, line, hosts };
 }
-const HOST_AGENT_RESTART = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent_restart`;
-const HOST_AGENT_SWITCHES = [`${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent`, `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .PREFIX */ .H3}host_agent_apply`, HOST_AGENT_RESTART];
+const HOST_AGENT_RESTART = `${_variables_js__WEBPACK_IMPORTED_MODULE_9__/* .PREFIX */ .H3}host_agent_restart`;
+const HOST_AGENT_SWITCHES = [`${_variables_js__WEBPACK_IMPORTED_MODULE_9__/* .PREFIX */ .H3}host_agent`, `${_variables_js__WEBPACK_IMPORTED_MODULE_9__/* .PREFIX */ .H3}host_agent_apply`, HOST_AGENT_RESTART];
 function hostAgentWarnings({ inventory }, pairs, { from, to }) {
     const readers = pairs
         .filter(({ host }) => host.runtime === 'native' && host.role === 'agent')
-        .map(({ host }) => new _variable_reader_js__WEBPACK_IMPORTED_MODULE_7__/* .VariableReader */ .Wd(inventory, host.name, host.location))
+        .map(({ host }) => new _variable_reader_js__WEBPACK_IMPORTED_MODULE_8__/* .VariableReader */ .Wd(inventory, host.name, host.location))
         .filter((reader) => HOST_AGENT_SWITCHES.every((name) => reader.boolean(name, false)));
     if (readers[0] === undefined)
         return [];
     const hosts = readers.map(({ host }) => host);
-    const when = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(from ?? '') === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(to ?? '') ? 'even before the servers' : 'after the servers';
+    const when = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(from ?? '') === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(to ?? '') ? 'even before the servers' : 'after the servers';
     const message = `The host agent of exadev.github_runner can install ${to ?? 'another k3s release'} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listNames */ .Zv)(hosts)} by itself, ${when}. It does not stop if that release fails on another node. To prevent that, set ${HOST_AGENT_RESTART}: false in this edit.`;
     return [
         { code: 'host-agent-upgrades', message, ...readers[0].location(HOST_AGENT_RESTART), hosts, isOfflineOnly: true },
     ];
 }
 function adviseOnVersion({ after }, pairs, version, hasFault) {
-    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(version) === null)
+    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(version) === null)
         return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
     const tooOld = pairs.find(({ old }) => declaresOldVersion(old));
     if (tooOld !== undefined)
-        return (0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
+        return (0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (hasFault)
         return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
     let order = after.settings?.upgradesOnApply
         ? `An apply ends by upgrading the nodes that run an older release.${describeOutage(after)} Do not run your playbook until then.`
         : `fleet-role apply does not upgrade k3s. After the apply, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')} before your playbook.`;
-    const manual = pairs.some(({ host }) => host.hostsHeadscale) ? (0,_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__/* .findManuallyRestartedServer */ .Iv)(after) : undefined;
+    const manual = pairs.some(({ host }) => host.hostsHeadscale) ? (0,_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_5__/* .findManuallyRestartedServer */ .Iv)(after) : undefined;
     if (manual !== undefined)
         order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
     if (after.isEnabled === false)
         order = 'fleet-role upgrades no node while fleet_role_enabled is not true.';
-    const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUncheckedRelease */ .hM)(version);
+    const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUncheckedRelease */ .hM)(version);
     if (unchecked !== null)
         return `${order} ${unchecked.cause} ${unchecked.fix}`;
-    const hasKnownIssue = pairs.some(({ host }) => (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .issuesIn */ .sQ)(version, (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .listExposures */ .v7)(host, undefined)).length > 0);
+    const hasKnownIssue = pairs.some(({ host }) => (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_6__/* .issuesIn */ .sQ)(version, (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_6__/* .listExposures */ .v7)(host, undefined)).length > 0);
     if (!hasKnownIssue)
         return `${order} See ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/upgrade-k3s.md')}.`;
-    return `${order} ${version} has a known issue with vpn-auth, so read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
+    return `${order} ${version} has a known issue with vpn-auth, so read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_6__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
 }
 function isUpgradeSettingInEffect({ isEnabled, settings }) {
     return isEnabled === true && settings?.upgradesOnApply === true;
@@ -9753,33 +9753,33 @@ function newSettingWarnings({ before, after }) {
     const [first] = after.hosts;
     if (first === undefined || isUpgradeSettingInEffect(before) || !isUpgradeSettingInEffect(after))
         return [];
-    const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
-    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
+    const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_9__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
+    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
     if (unpinned !== undefined) {
-        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
+        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_9__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
         return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
     }
-    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE */ .XU} now takes effect, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
+    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_9__/* .UPGRADE */ .XU} now takes effect, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
     return [{ code: 'version-change', message, file, line, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
 }
 function describeOutage({ servers }) {
     return servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
 }
 function isChanged(from, to) {
-    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
+    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
 }
 function oldVersionWarnings(hosts) {
     const host = hosts.find(declaresOldVersion);
     if (!host?.k3sVersion)
         return [];
     const { text, variable, file, line } = host.k3sVersion;
-    const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
+    const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
 }
 function declaresOldVersion({ k3sVersion }) {
     const text = k3sVersion?.text ?? '';
-    const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
-    return isOldMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq);
+    const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
+    return isOldMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .OLDEST_SUPPORTED */ .nq);
 }
 function movesOnOldVersion({ kept }) {
     const moved = kept.filter(({ old, host }) => old.role !== host.role);
@@ -9789,7 +9789,7 @@ function movesOnOldVersion({ kept }) {
         return declared;
     const { old, host } = late;
     const { file, line } = host.k3sVersion ?? host.location;
-    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
+    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name], isOfflineOnly: true }];
 }
 
@@ -11661,9 +11661,11 @@ function withWarnings(candidate, warnings) {
 /* harmony export */   nq: () => (/* binding */ OLDEST_SUPPORTED),
 /* harmony export */   oG: () => (/* binding */ minorReleaseOf)
 /* harmony export */ });
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94834);
+
 const OLDEST_SUPPORTED = '1.30.3';
 const VERSION = /^v?(\d+)\.(\d+)\.(\d+)(?:-rc\.?(\d+))?(?:(?:[+-]|%2B)k3s(\d+))?(?:[+-][\w.+-]+)?$/i;
-function parseK3sVersion(text) {
+const parseK3sVersion = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoizeByValue */ .Z)((text) => {
     const match = VERSION.exec(text.trim());
     if (match === null)
         return null;
@@ -11676,7 +11678,7 @@ function parseK3sVersion(text) {
         revision: revision === undefined ? null : Number(revision),
         text: `v${major}.${minor}.${patch}${candidate ? `-rc${candidate}` : ''}${revision ? `+k3s${revision}` : ''}`,
     };
-}
+});
 function compareK3sVersions(a, b) {
     const stage = ({ candidate }) => candidate ?? Number.MAX_SAFE_INTEGER;
     const revisions = a.revision === null || b.revision === null ? 0 : a.revision - b.revision;
@@ -11884,11 +11886,11 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19692);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
-/* harmony import */ var _node_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53268);
-/* harmony import */ var _collection_override_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85019);
-/* harmony import */ var _token_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97237);
-/* harmony import */ var _tools_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(31891);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
+/* harmony import */ var _node_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53268);
+/* harmony import */ var _collection_override_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85019);
+/* harmony import */ var _token_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(97237);
+/* harmony import */ var _tools_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(31891);
 
 
 
@@ -11901,65 +11903,65 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 const MAX_LISTED_HOSTS = 20;
 function addAgents(hosts) {
     const pattern = hosts.length > MAX_LISTED_HOSTS ? 'NEW_HOSTS' : hosts.map(({ name }) => name).join(',');
-    return `${hosts.some(lacksToken) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]).addAgent(pattern)}`;
+    return `${hosts.some(lacksToken) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(hosts[0]).addAgent(pattern)}`;
 }
 function addAgentThrough(host, detour) {
-    return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
+    return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
 }
 function adviseIfServerDown() {
     return `If a server is down, follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/trouble/repair-server.md#without-a-spare-agent')} instead.`;
 }
 function addAgentBeforeApply(host) {
-    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_7__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);
+    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_8__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);
 }
 function reinstallServer(host) {
-    const inline = host.tool === 'k3s-ansible' ? (0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .inlineTokenFault */ .px)(host) : null;
-    const advice = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).reinstallServer(host.name);
+    const inline = host.tool === 'k3s-ansible' ? (0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .inlineTokenFault */ .px)(host) : null;
+    const advice = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).reinstallServer(host.name);
     if (inline !== null)
         return `${inline.cause} ${inline.fix} ${advice}`;
-    return lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseSettingToken */ .qg)()} ${advice}` : advice;
+    return lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseSettingToken */ .qg)()} ${advice}` : advice;
 }
 function lacksToken({ tool, token }) {
     return tool === 'k3s-ansible' && token.kind === 'missing';
 }
 function adviseAgainstPlaybook(host) {
-    const { isRerunnable, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host);
+    const { isRerunnable, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host);
     return isRerunnable
         ? 'Do not run your playbook until a live server is listed first.'
         : `Do not run your playbook: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}.`;
 }
 function canRunOneAtATime({ hosts }) {
-    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]).limitedPlaybook !== null && !hosts.some(_collection_override_js__WEBPACK_IMPORTED_MODULE_5__/* .losesOverride */ .Z4);
+    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(hosts[0]).limitedPlaybook !== null && !hosts.some(_collection_override_js__WEBPACK_IMPORTED_MODULE_6__/* .losesOverride */ .Z4);
 }
 function adviseOnSettings(cluster, { isDetectable, critical, awaitsApply }) {
     const shared = (0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/run-your-playbook.md#flags-that-servers-share');
     const caution = critical.length > 0
-        ? `All servers must agree on ${(0,_node_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .formatFlags */ .dg)(critical)}. Go on only if ${shared} allows that change. `
+        ? `All servers must agree on ${(0,_node_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .formatFlags */ .dg)(critical)}. Go on only if ${shared} allows that change. `
         : '';
     const run = isDetectable
         ? `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('restart', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('only-outdated'))} with your playbook as its ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`
         : 'your playbook on one drained node at a time';
     const step = cluster.isEnabled && canRunOneAtATime(cluster)
-        ? `run ${run}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .ONE_AT_A_TIME */ .n)}`
-        : `follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(cluster.hosts[0]).settingSteps)}`;
+        ? `run ${run}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .ONE_AT_A_TIME */ .n)}`
+        : `follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(cluster.hosts[0]).settingSteps)}`;
     return `${caution}${awaitsApply ? `After the apply, ${step}` : (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .capitalize */ .ZH)(step)}.`;
 }
 function supplyPlaybook({ hosts }) {
-    const { limitedPlaybook, restartOptions, settingSteps } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(hosts[0]);
+    const { limitedPlaybook, restartOptions, settingSteps } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(hosts[0]);
     if (limitedPlaybook === null)
         return `Follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(settingSteps)}.`;
-    const command = `${(0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .limited */ .TJ)(limitedPlaybook)} ${restartOptions ?? ''}`.trim();
+    const command = `${(0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .limited */ .TJ)(limitedPlaybook)} ${restartOptions ?? ''}`.trim();
     return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
-        action: `Add your playbook to the workflow as the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(`${_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .GUIDE */ .xV}#the-command`)}.`,
+        action: `Add your playbook to the workflow as the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(`${_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .GUIDE */ .xV}#the-command`)}.`,
         cli: `Add the option ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('--command', command)}.`,
     });
 }
 function upgradeOneHost(host) {
-    const { upgradeCommand, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host);
+    const { upgradeCommand, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host);
     if (upgradeCommand === null)
-        return `Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to one that only replaces the k3s binary on $FLEET_ROLE_HOST and restarts k3s. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .GUIDE */ .xV)} before you use a playbook for that.`;
-    const lead = upgradeCommand.includes(_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE_PLAYBOOK */ .dV)
-        ? `Commit ${_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE_PLAYBOOK */ .dV} from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}, and set`
+        return `Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to one that only replaces the k3s binary on $FLEET_ROLE_HOST and restarts k3s. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .GUIDE */ .xV)} before you use a playbook for that.`;
+    const lead = upgradeCommand.includes(_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE_PLAYBOOK */ .dV)
+        ? `Commit ${_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE_PLAYBOOK */ .dV} from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}, and set`
         : 'Set';
     return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
         action: `${lead} the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to: \`${upgradeCommand}\``,
@@ -11967,20 +11969,20 @@ function upgradeOneHost(host) {
     });
 }
 function spellForInventory(host, version) {
-    const variable = host.k3sVersion?.variable ?? (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).versionVariable;
-    return variable === _tools_js__WEBPACK_IMPORTED_MODULE_7__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
+    const variable = host.k3sVersion?.variable ?? (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).versionVariable;
+    return variable === _tools_js__WEBPACK_IMPORTED_MODULE_8__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
 }
 function adviseOnOldVersion(host) {
-    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq}. ${adviseUpgradeByHand(host)}`;
+    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .OLDEST_SUPPORTED */ .nq}. ${adviseUpgradeByHand(host)}`;
 }
 function adviseUpgradeByHand(host) {
-    return `Upgrade it without fleet-role, one drained node at a time: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).guide)}.`;
+    return `Upgrade it without fleet-role, one drained node at a time: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).guide)}.`;
 }
 function declareVersion(host, example) {
     const release = `to an exact release, such as ${spellForInventory(host, example)}, and commit it.`;
     if (host.k3sVersion !== null)
         return `Set ${host.k3sVersion.variable} ${release}`;
-    const variable = (0,_tools_js__WEBPACK_IMPORTED_MODULE_7__/* .toolOf */ .wS)(host).versionVariable;
+    const variable = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).versionVariable;
     const name = host.tool === 'unknown' ? `${variable}, or the version variable of your playbook,` : variable;
     return `Set ${name} in the inventory or its group_vars ${release} If it is in a play's vars, move it: fleet-role does not read a play's vars, and they override the inventory.`;
 }
@@ -14215,9 +14217,9 @@ function issuesIn(version, exposures) {
 /* harmony export */ });
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71185);
-/* harmony import */ var _known_issues_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32729);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3126);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71185);
+/* harmony import */ var _known_issues_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32729);
 
 
 
@@ -14246,16 +14248,16 @@ const ETCD_BOUNDARIES = [
 ];
 function exposuresByRole(hosts, vpnOf = () => undefined) {
     const of = (role) => {
-        const all = hosts.filter((host) => host.role === role).flatMap((host) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .listExposures */ .v7)(host, vpnOf(host)));
+        const all = hosts.filter((host) => host.role === role).flatMap((host) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .listExposures */ .v7)(host, vpnOf(host)));
         return [...new Map(all.map((each) => [each.issue, each])).values()];
     };
     return { server: of('server'), agent: of('agent') };
 }
 function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }) {
-    const [fromMinor, toMinor] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(to)];
+    const [fromMinor, toMinor] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(to)];
     if (fromMinor === null || toMinor === null)
         return [];
-    if (toMinor < fromMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(to, from)) {
+    if (toMinor < fromMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(to, from)) {
         const cause = `${from} to ${to} is a downgrade`;
         if (mayGoBackInPlace(from, to, hasEtcd))
             return [{ kind: 'downgrade', message: `${cause}.` }];
@@ -14267,11 +14269,11 @@ function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }
         const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. Upgrade to v1.${fromMinor + 1} first.`;
         faults.push({ kind: 'skipped-minor', message });
     }
-    const [start, end] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(to) ?? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(`${to}.0`)];
+    const [start, end] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(to) ?? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(`${to}.0`)];
     if (!hasEtcd || start === null || end === null)
         return faults;
     for (const boundary of ETCD_BOUNDARIES) {
-        const crossesBoundary = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(from, boundary.since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(end.text, boundary.since);
+        const crossesBoundary = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(from, boundary.since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(end.text, boundary.since);
         if (!crossesBoundary)
             continue;
         const stone = findMissedSteppingStone(start, boundary);
@@ -14283,11 +14285,11 @@ function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }
     return faults;
 }
 function mayGoBackInPlace(from, to, hasEtcd) {
-    const crossesEtcd = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(to, from) && haveDifferentEtcdMinors(from, to);
-    return (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(from) === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(to) && !(hasEtcd && crossesEtcd);
+    const crossesEtcd = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(to, from) && haveDifferentEtcdMinors(from, to);
+    return (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(from) === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(to) && !(hasEtcd && crossesEtcd);
 }
 function haveDifferentEtcdMinors(one, other) {
-    return ETCD_BOUNDARIES.some(({ since }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(one, since) !== (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(other, since));
+    return ETCD_BOUNDARIES.some(({ since }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(one, since) !== (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(other, since));
 }
 function adviseDowngrade(from, to, datastore) {
     if (datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd'))
@@ -14299,21 +14301,21 @@ function adviseRestore(datastore) {
     return `restore the ${name} from before the upgrade, if one was saved: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}.`;
 }
 function adviseManualUpgrade({ upgradesOnApply }) {
-    return upgradesOnApply ? ` Set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .UPGRADE */ .XU}: false while the intermediate release is declared.` : '';
+    return upgradesOnApply ? ` Set ${_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .UPGRADE */ .XU}: false while the intermediate release is declared.` : '';
 }
 function adviseSteppingStone(stone, context) {
-    const isAffected = (role) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .issuesIn */ .sQ)(stone, context[role]).length > 0;
-    const preparation = isAffected('server') ? (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeIpAdvice */ .CE)(context.server) : '';
+    const isAffected = (role) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .issuesIn */ .sQ)(stone, context[role]).length > 0;
+    const preparation = isAffected('server') ? (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .nodeIpAdvice */ .CE)(context.server) : '';
     if (preparation === null)
-        return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
+        return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
     const upgrade = isAffected('agent')
-        ? `Upgrade only the servers to ${stone} on the way: declare it and run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade', 'HOST')}.${adviseManualUpgrade(context)} The agents must skip it: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`
+        ? `Upgrade only the servers to ${stone} on the way: declare it and run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade', 'HOST')}.${adviseManualUpgrade(context)} The agents must skip it: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`
         : `Upgrade to ${stone} on the way.`;
     return `${preparation} ${upgrade}`.trim();
 }
 function findMissedSteppingStone(from, { steppingStones }) {
-    const stone = steppingStones.flatMap((text) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(text) ?? []).find(({ minor }) => minor >= from.minor);
-    return stone !== undefined && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareK3sVersions */ .YM)({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;
+    const stone = steppingStones.flatMap((text) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(text) ?? []).find(({ minor }) => minor >= from.minor);
+    return stone !== undefined && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .compareK3sVersions */ .YM)({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;
 }
 
 
@@ -22111,13 +22113,13 @@ function isChangeComplete(host, scope) {
 /* harmony export */   j: () => (/* binding */ withRunningVersions),
 /* harmony export */   x: () => (/* binding */ isAboutVersions)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3126);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74053);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
 
 
 
@@ -22127,7 +22129,7 @@ function isChangeComplete(host, scope) {
 
 function withRunningVersions(cluster, facts) {
     const otherWarnings = cluster.warnings.filter((each) => !isAboutVersions(each));
-    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades)
+    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades)
         return { ...cluster, warnings: otherWarnings };
     if (!facts.hosts.some((host) => host.nodeVersion))
         return cluster;
@@ -22153,8 +22155,8 @@ function mergeChanges(changes) {
     }));
 }
 function upgradePathWarnings(facts, hosts) {
-    const downgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedUpgrade */ .k2)(facts) ? null : describeDowngrade(facts, hosts.filter(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM));
-    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .findUpgradeFaults */ .VH)(facts, host).flatMap((fault) => {
+    const downgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUnfinishedUpgrade */ .k2)(facts) ? null : describeDowngrade(facts, hosts.filter(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM));
+    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeFaults */ .VH)(facts, host).flatMap((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
         return message === null ? [] : { host: host.host, message };
     }));
@@ -22164,23 +22166,23 @@ function upgradePathWarnings(facts, hosts) {
     });
 }
 function describeDowngrade(facts, hosts) {
-    const advice = (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseDowngradeOf */ .zF)(hosts);
+    const advice = (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngradeOf */ .zF)(hosts);
     if (advice === null)
         return null;
-    const running = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)([...new Set(hosts.flatMap(({ node }) => node?.version ?? []))]);
-    const lead = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsHaltedRelease */ .CJ)(facts, hosts)
+    const running = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)([...new Set(hosts.flatMap(({ node }) => node?.version ?? []))]);
+    const lead = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsHaltedRelease */ .CJ)(facts, hosts)
         ? 'To go back there too,'
         : 'Declare that version. To downgrade instead,';
-    return `The declared version is older than ${running}, which runs on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(hosts))}. ${lead} ${advice}`;
+    return `The declared version is older than ${running}, which runs on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(hosts))}. ${lead} ${advice}`;
 }
 function pendingChange(facts, host, edit) {
-    if (edit === undefined && (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host))
+    if (edit === undefined && (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host))
         return undefined;
     const { nodeVersion: from, declaredVersion: to } = host;
     const hosts = [host.name];
-    if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(from) === null || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(to) === null)
+    if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseK3sVersion */ .$t)(from) === null || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseK3sVersion */ .$t)(to) === null)
         return edit && { ...edit, hosts };
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .versionsDiffer */ .Oi)(to, from) ? { from, to, hosts } : undefined;
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(to, from) ? { from, to, hosts } : undefined;
 }
 
 
@@ -24672,15 +24674,15 @@ function planSnapshot(facts, request, queue) {
 /* harmony export */   M: () => (/* binding */ checkPathOfFailedNode),
 /* harmony export */   a: () => (/* binding */ checkAgentAheadOfServers)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3126);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53412);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74053);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35411);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38110);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35411);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38110);
 
 
 
@@ -24691,26 +24693,26 @@ function planSnapshot(facts, request, queue) {
 
 
 function checkAgentAheadOfServers(facts, host) {
-    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host);
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values());
-    if (host.hasServer || ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
+    const target = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host);
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__/* .serverVersions */ .H)(facts).values());
+    if (host.hasServer || ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
         return [];
-    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
-    const upgrade = host.entry.isOutOfTurn ? (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade', host.name) : (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade');
-    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .declareAgainFor */ .eh)([host], previous)}, and run ${upgrade}.`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('servers-first', host, message);
+    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
+    const upgrade = host.entry.isOutOfTurn ? (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade', host.name) : (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade');
+    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .declareAgainFor */ .eh)([host], previous)}, and run ${upgrade}.`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('servers-first', host, message);
 }
 function checkPathOfFailedNode(facts, host) {
-    const ahead = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
+    const ahead = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsOlderVersion */ .BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
     if (ahead.length > 0)
         return ahead;
-    const [fault] = [...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_2__/* .findUpgradeFaults */ .VH)(facts, host), ...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_2__/* .findPeerFaults */ .F9)(facts, host)];
+    const [fault] = [...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .findUpgradeFaults */ .VH)(facts, host), ...(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .findPeerFaults */ .F9)(facts, host)];
     if (fault?.needsRestore)
-        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('preflight', host, `On ${host.name}, ${fault.message}`);
+        return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('preflight', host, `On ${host.name}, ${fault.message}`);
     if (fault === undefined || (0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(facts.state.intent, 'upgrade-path'))
         return [];
-    const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('upgrade-path')}.`;
-    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .refuse */ .TR)('preflight', host, message);
+    const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)('upgrade-path')}.`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('preflight', host, message);
 }
 
 
@@ -24723,18 +24725,18 @@ function checkPathOfFailedNode(facts, host) {
 /* harmony export */   E: () => (/* binding */ withFailedUpgrade),
 /* harmony export */   f: () => (/* binding */ adviseOnOnlyServer)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
-/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53208);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35461);
-/* harmony import */ var _notes_taints_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38040);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38110);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(39026);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35461);
+/* harmony import */ var _notes_taints_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38040);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38110);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(39026);
 
 
 
@@ -24758,54 +24760,54 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .continuesOnApply */ .mq)(end)
-        ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`
-        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
+    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .continuesOnApply */ .mq)(end)
+        ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`
+        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`;
     const { isApiUp } = end.members;
-    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .nextWayBack */ .K6)(start), ...saved });
-    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_10__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
+    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_8__/* .nextWayBack */ .K6)(start), ...saved });
+    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
     const wayBack = needsHands
         ? adviseOnOnlyServer(host, previous, restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
-    const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
+    const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
     let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
-    if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_8__/* .isStoppedByTaint */ .$P)(plan))
+    if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_9__/* .isStoppedByTaint */ .$P)(plan))
         choices = [retry];
     if (kind === 'downgrade')
-        choices = [`To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`];
+        choices = [`To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`];
     const notes = isApiUp
         ? []
-        : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE }];
+        : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE }];
     const failedUpgrade = { kind, host: host.name, release: upgrade.release, restored, choices };
     return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts);
     if (record?.active?.host === host.name)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeWayBack */ .In)(facts, record, command);
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeWayBack */ .In)(facts, record, command);
     if (own === undefined)
-        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeApplyAfterEdit */ .YI)()}`;
-    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release]) : own;
-    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeApplyAfterEdit */ .YI)()}`;
-    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
+        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeApplyAfterEdit */ .YI)()}`;
+    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_8__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeApplyAfterEdit */ .YI)()}`;
+    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
     if (!host.hasServer && hasNewerServer) {
-        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each, previous));
+        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(each, previous));
         if (host.isInService && !isRestored)
-            return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeTakingAgentsBack */ .Tb)(facts, command, [host, ...waiting], () => previous);
-        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
+            return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeTakingAgentsBack */ .Tb)(facts, command, [host, ...waiting], () => previous);
+        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
     if (hasNewerServer)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
-    const halted = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
-    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each));
-    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .declareAgain */ .bs)(host, previous)}${then}`;
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
+    const halted = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
+    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(previous, each));
+    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .declareAgain */ .bs)(host, previous)}${then}`;
 }
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
-    const backup = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
-    const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(backup.guide)}.`;
-    const forward = `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .byFrontEnd */ .wh)({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
-    return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
+    const backup = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
+    const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(backup.guide)}.`;
+    const forward = `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .byFrontEnd */ .wh)({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
+    return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
 }
 
 
@@ -24831,23 +24833,23 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 /* harmony export */   mZ: () => (/* binding */ describeRestore),
 /* harmony export */   x6: () => (/* binding */ findFaultOfHost)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
-/* harmony import */ var _core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31891);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97711);
-/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(82850);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(15977);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35411);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(39026);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(42145);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67322);
+/* harmony import */ var _core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31891);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(97711);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(82850);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(15977);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35411);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(39026);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(42145);
 
 
 
@@ -24867,48 +24869,48 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 
 const GO_BACK = 'docs/trouble/upgrade-problems.md#go-back';
 function declareAgain({ host }, version) {
-    return `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again`;
+    return `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(host, version)} again`;
 }
 function declareAgainFor(hosts, version) {
     const [first] = hosts;
-    const variable = first.host.k3sVersion?.variable ?? (0,_core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(first.host).versionVariable;
-    return `${declareAgain(first, version)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+    const variable = first.host.k3sVersion?.variable ?? (0,_core_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__/* .toolOf */ .wS)(first.host).versionVariable;
+    return `${declareAgain(first, version)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 function describeWayBack(facts, record, upgrade, broken) {
-    const unfinished = record === null ? [] : (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .listUnfinishedHosts */ .zK)(facts, record);
-    const failed = broken ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
+    const unfinished = record === null ? [] : (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .listUnfinishedHosts */ .zK)(facts, record);
+    const failed = broken ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts) ?? unfinished[0];
     const previous = failed && findPreviousVersion(facts, record ?? { active: null, target: failed.nodeVersion }, failed);
     if (!failed || !previous || record?.usesCommand)
-        return `see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
+        return `see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(GO_BACK)}.`;
     let affected = [failed, ...unfinished];
-    if (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined) {
-        const upgraded = facts.hosts.filter((host) => record?.finished.includes(host.name) ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, failed.nodeVersion));
+    if (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined) {
+        const upgraded = facts.hosts.filter((host) => record?.finished.includes(host.name) ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, failed.nodeVersion));
         const keepsServers = findServerNeedingRestore(facts, () => previous) !== undefined;
         affected = [...affected, ...upgraded.filter((host) => !(host.hasServer && keepsServers))];
     }
     const [first, ...others] = [...new Set(affected)].filter(({ entry }) => !entry.leaving);
-    const isLimitedToAgents = !affected.some((host) => host.hasServer) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(failed) !== '';
+    const isLimitedToAgents = !affected.some((host) => host.hasServer) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(failed) !== '';
     if (first && isLimitedToAgents)
         return describeTakingAgentsBack(facts, upgrade, [first, ...others], () => previous);
     return describeTakingAllBack(facts, upgrade, failed, previous);
 }
 function describeFaultOfHost(host, release, previous) {
-    if (previous === null || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(host.current?.installedRelease ?? release, previous))
+    if (previous === null || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(host.current?.installedRelease ?? release, previous))
         return null;
-    if (!(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .isSafeToRollBack */ .Xl)(host, { release, before: { version: previous } }))
+    if (!(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_14__/* .isSafeToRollBack */ .Xl)(host, { release, before: { version: previous } }))
         return null;
     return `k3s exits on ${previous} too, so the fault is probably on ${host.name}, and not in the new release.`;
 }
 function findFaultOfHost(facts) {
-    const [record, failed] = [(0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts), (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts)];
+    const [record, failed] = [(0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts), (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts)];
     if (!record || !failed)
         return null;
-    return describeFaultOfHost(failed, (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '', findPreviousVersion(facts, record, failed));
+    return describeFaultOfHost(failed, (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .listReleases */ .tH)(record.target).at(-1) ?? '', findPreviousVersion(facts, record, failed));
 }
 function findPreviousVersion(facts, { active, target }, failed) {
     const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
-    const version = own ?? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedWayBack */ .N9)(facts).release;
-    return (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(target).some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, each)) ? version : null;
+    const version = own ?? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).release;
+    return (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .listReleases */ .tH)(target).some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
 function describeTakingAllBack(facts, upgrade, failed, previous) {
     return adviseGoingBack(facts, upgrade, () => previous, declareAgain(failed, previous)).text;
@@ -24917,113 +24919,113 @@ function describeTakingAgentsBack(facts, upgrade, agents, goal) {
     const edit = declareAgainFor(agents, goal(agents[0]));
     return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? goal(host) : ''), edit).text;
 }
-function findServerNeedingRestore(facts, goal = _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO) {
+function findServerNeedingRestore(facts, goal = _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO) {
     return facts.hosts.find((host) => {
-        const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
-        return host.hasServer && isDowngrade && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
+        const isDowngrade = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion);
+        return host.hasServer && isDowngrade && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .mayGoBackInPlace */ .rc)(host.nodeVersion, goal(host), host.isMember);
     });
 }
 function adviseGoingBack(facts, upgrade, goal, edit) {
     const server = findServerNeedingRestore(facts, goal);
     if (server !== undefined)
-        return { text: describeRestoreOrFix(facts, server, upgrade), remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
+        return { text: describeRestoreOrFix(facts, server, upgrade), remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE };
     const editFirst = edit && `${edit}, and `;
     if (isApplyEnough(facts, goal)) {
-        const apply = edit ? describeApplyAfterEdit() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.`;
-        return { text: `${editFirst}${apply}`, remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
+        const apply = edit ? describeApplyAfterEdit() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ)}.`;
+        return { text: `${editFirst}${apply}`, remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .remedyOf */ .SM)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ) };
     }
-    const isDowngrade = facts.hosts.some((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
-    const install = isDowngrade ? { ...upgrade, ignorePreflight: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
-    const text = `${editFirst}run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(install, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
-    return { text, remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(install, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
+    const isDowngrade = facts.hosts.some((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion));
+    const install = isDowngrade ? { ...upgrade, ignorePreflight: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
+    const text = `${editFirst}run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteCommands */ .PH)(install, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ)}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(GO_BACK)}.`;
+    return { text, remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .remedyOf */ .SM)(install, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ) };
 }
 function describeApplyAfterEdit() {
-    return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.` });
+    return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ)}.` });
 }
 function awaitsRepair(facts, host) {
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
         return false;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
         return false;
     if (host.isMember && !host.hasEtcdDatastore)
         return false;
-    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_12__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_11__/* .hostBlocker */ .vy)(facts, host) === null;
+    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_13__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__/* .hostBlocker */ .vy)(facts, host) === null;
 }
 function isApplyEnough(facts, goal) {
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts);
     const repaired = failed && awaitsRepair(facts, failed) ? failed : undefined;
-    const coversAllHosts = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.host === null;
-    const continuesUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .upgradesOnApply */ .$c)(facts) && coversAllHosts && (failed === undefined || failed.isInService);
+    const coversAllHosts = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts)?.host === null;
+    const continuesUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts) && coversAllHosts && (failed === undefined || failed.isInService);
     if (repaired === undefined && !continuesUpgrade)
         return false;
     return facts.hosts.every((host) => {
-        if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
+        if ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(goal(host), host.nodeVersion))
             return host === repaired;
-        const needsHaltedRelease = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isHalted */ .xx)(facts, goal(host));
+        const needsHaltedRelease = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(host.nodeVersion, goal(host)) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .isHalted */ .xx)(facts, goal(host));
         return !needsHaltedRelease;
     });
 }
 function describeRestoreOrFix(facts, server, upgrade) {
-    const fix = `declare a later release that fixes the fault, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.`;
+    const fix = `declare a later release that fixes the fault, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteCommands */ .PH)(upgrade)}.`;
     const restore = describeRestore(facts);
     if (restore !== null)
         return `${restore} That loses every later change. To keep them, ${fix}`;
     if (!server.isOnSqlite)
         return `${fix} The servers cannot go back in place, and no backup is on record.`;
-    return `${fix} To go back instead, look for a backup on ${server.name}, since the cluster has none on record: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk.sqlite.guide)}.`;
+    return `${fix} To go back instead, look for a backup on ${server.name}, since the cluster has none on record: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .BACKUPS */ .Gk.sqlite.guide)}.`;
 }
-function describeRestore(facts, { release, backup, savedAt } = (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedWayBack */ .N9)(facts)) {
+function describeRestore(facts, { release, backup, savedAt } = (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts)) {
     if (backup === null)
         return null;
-    const { name, guide } = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
-    return `go back to ${release} by the ${name} ${backup}, ${describeAge(facts, savedAt)}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
+    const { name, guide } = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
+    return `go back to ${release} by the ${name} ${backup}, ${describeAge(facts, savedAt)}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(guide)}.`;
 }
 function describeAge({ state }, savedAt) {
     if (savedAt === null)
         return 'whose age is not on record';
     const seconds = Math.max(0, (state.observed.time ?? 0) - savedAt) / 1000;
-    return `saved ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_10__/* .formatAge */ .nV)(seconds)} ago (${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_10__/* .formatTime */ .fU)(savedAt / 1000)})`;
+    return `saved ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_11__/* .formatAge */ .nV)(seconds)} ago (${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_11__/* .formatTime */ .fU)(savedAt / 1000)})`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
     const release = server.nodeVersion;
     const cause = `${server.name} has run ${release}, so its datastore cannot go back in place.`;
     const keep = declareAgain(server, release);
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts);
-    const unfinished = facts.hosts.filter((host) => host === failed || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, release));
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts);
+    const unfinished = facts.hosts.filter((host) => host === failed || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, release));
     const [first, ...others] = unfinished.filter(({ entry }) => !entry.leaving);
     if (first && !unfinished.some((host) => host.hasServer)) {
-        const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO);
+        const takeBack = describeTakingAgentsBack(facts, upgrade, [first, ...others], _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO);
         return `${cause} To take the agents back, ${keep} for the cluster, and ${takeBack}`;
     }
     const restore = describeRestore(facts);
     const otherwise = restore === null ? '' : ` Otherwise, ${restore}`;
-    return `${cause} To lose no data, ${keep} or a later release, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.${otherwise}`;
+    return `${cause} To lose no data, ${keep} or a later release, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteCommands */ .PH)(upgrade)}.${otherwise}`;
 }
 function adviseOnHalted(facts, halted) {
     const [first] = halted;
     const servers = halted.filter((host) => host.hasServer);
     if (servers.length === 0)
         return `Declare a later release, or ${declareAgainFor(halted, first.nodeVersion)}.`;
-    const previous = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
+    const previous = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)(servers.map((host) => host.nodeVersion));
     if (findServerNeedingRestore(facts, () => previous))
         return 'Declare a later release.';
-    return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, previous)} again or a later release.`;
+    return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(first.host, previous)} again or a later release.`;
 }
 function unstartedReleaseNote(facts, host) {
-    const release = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findUnstartedRelease */ .VR)(facts, host);
-    if (release === null || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+    const release = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findUnstartedRelease */ .VR)(facts, host);
+    if (release === null || (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
         return null;
     const previous = host.nodeVersion;
     const othersKeepRelease = !host.hasServer || findServerNeedingRestore(facts, () => previous);
     const declare = othersKeepRelease ? declareAgainFor([host], previous) : declareAgain(host, previous);
-    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host);
-    const isFixDeclared = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(release, declared) && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .minorReleaseOf */ .oG)(release) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .minorReleaseOf */ .oG)(declared);
-    const edit = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host) || isFixDeclared ? '' : `${declare}, and `;
-    const isRepairedByApply = awaitsRepair(facts, host) && (edit !== '' || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isHalted */ .xx)(facts, declared));
+    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host);
+    const isFixDeclared = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(release, declared) && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(release) === (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(declared);
+    const edit = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host) || isFixDeclared ? '' : `${declare}, and `;
+    const isRepairedByApply = awaitsRepair(facts, host) && (edit !== '' || !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .isHalted */ .xx)(facts, declared));
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
-    const commands = isRepairedByApply ? [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ] : [upgrade, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
-    const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
-    return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands) };
+    const commands = isRepairedByApply ? [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ] : [upgrade, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ];
+    const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteCommands */ .PH)(...commands)}.`;
+    return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .remedyOf */ .SM)(...commands) };
 }
 
 
@@ -25118,20 +25120,20 @@ function computeOutcome(facts, steps) {
 /* harmony export */   dr: () => (/* binding */ planRepairOfFailedNode)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70205);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72625);
-/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23605);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35411);
-/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46105);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(33035);
-/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(26707);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38110);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(39026);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63518);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97711);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(72625);
+/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(23605);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35411);
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(46105);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33035);
+/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(26707);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38110);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(39026);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(63518);
 
 
 
@@ -25148,83 +25150,83 @@ function computeOutcome(facts, steps) {
 
 
 function planRepairOfFailedNode(facts) {
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(facts.state).kind !== 'apply')
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)(facts.state).kind !== 'apply')
         return null;
     const repaired = facts.hosts.find((host) => host.node?.beforeRestart?.target && host.did('record-node'));
     const host = repaired ?? facts.hosts.find((each) => hasOtherRelease(facts, each) && checkPath(facts, each).length === 0);
-    const version = host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host);
+    const version = host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host);
     if (!host || !version)
         return null;
     const why = `An upgrade has left the node down, and the inventory now declares k3s ${version}.`;
-    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version);
+    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .replaceRelease */ .S_)(host, version);
     if (repaired === undefined) {
-        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_8__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
+        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_9__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
         if (snapshot.length > 0)
-            return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .runSteps */ .rl)(snapshot);
-        const { version: previous, address } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .stateBeforeRestart */ .OG)(facts, host);
+            return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .runSteps */ .rl)(snapshot);
+        const { version: previous, address } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host);
         const record = { action: 'record-node', before: { version: previous, address, target: version } };
-        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, version));
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
+        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .versionsDiffer */ .Oi)(each, version));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
     }
-    const end = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts) === host ? [{ action: 'end-maintenance' }] : [];
-    const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
-    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .finishRestart */ .BM)(facts, host), ...end);
+    const end = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts) === host ? [{ action: 'end-maintenance' }] : [];
+    const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
+    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .finishRestart */ .BM)(facts, host), ...end);
 }
 function hasOtherRelease(facts, host) {
-    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host);
-    if (declared === '' || host.wasStarted || !(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .awaitsRepair */ .Xg)(facts, host))
+    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host);
+    if (declared === '' || host.wasStarted || !(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .awaitsRepair */ .Xg)(facts, host))
         return false;
     if (facts.state.intent.failedHosts !== undefined)
         return false;
-    const tried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listTriedReleases */ .JG)(facts, host);
-    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
-    if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(declared, previous))
-        return tried.some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
-    const isUntried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .exitsOnOtherRelease */ .gT)(host, declared) || tried.every((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, declared));
-    return isUntried && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, declared);
+    const tried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listTriedReleases */ .JG)(facts, host);
+    const previous = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
+    if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .versionsDiffer */ .Oi)(declared, previous))
+        return tried.some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .versionsDiffer */ .Oi)(each, declared));
+    const isUntried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .exitsOnOtherRelease */ .gT)(host, declared) || tried.every((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .versionsDiffer */ .Oi)(each, declared));
+    return isUntried && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, declared);
 }
 function checkPath(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
-    const server = record === null && !host.hasServer ? undefined : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .findServerNeedingRestore */ .Rb)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
+    const server = record === null && !host.hasServer ? undefined : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server === undefined)
-        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_9__/* .checkPathOfFailedNode */ .M)(facts, host);
+        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_10__/* .checkPathOfFailedNode */ .M)(facts, host);
     if (record !== null)
-        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
+        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
     return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host]);
 }
 function checkFailedUpgrade(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host.wasStarted || !host.keepsExiting || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts) !== host)
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host.wasStarted || !host.keepsExiting || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts) !== host)
         return null;
     const [obstacle] = hasOtherRelease(facts, host) ? checkPath(facts, host) : [];
     if (obstacle !== undefined)
         return obstacle;
-    const isTried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .versionsDiffer */ .Oi)(each, (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host)));
-    if (((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
-        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_13__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
+    const isTried = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .versionsDiffer */ .Oi)(each, (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host)));
+    if (((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried) || !facts.state.observed.isLive)
+        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
     return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
 function planRepairInOutage(facts, blocked) {
-    const host = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findOnlyServer */ .zg)(facts);
-    const [installed, version] = [host?.current?.installedRelease, host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .targetVersionOf */ .FO)(host)];
+    const host = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findOnlyServer */ .zg)(facts);
+    const [installed, version] = [host?.current?.installedRelease, host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(host)];
     const request = facts.state.intent.maintenance;
-    const isUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isOperatorsUpgrade */ .Ch)(facts) && !request?.usesCommand && !request?.abandons;
+    const isUpgrade = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isOperatorsUpgrade */ .Ch)(facts) && !request?.usesCommand && !request?.abandons;
     if (!host || !installed || !version || host.wasStarted)
         return null;
-    if (!isUpgrade && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(facts.state).kind !== 'apply')
+    if (!isUpgrade && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)(facts.state).kind !== 'apply')
         return null;
     if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore)
         return null;
-    const isOlder = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(version, installed);
-    if (isOlder && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite)) {
+    const isOlder = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(version, installed);
+    if (isOlder && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite)) {
         const cause = `k3s ${installed} keeps exiting on ${host.name}. fleet-role does not install ${version}, which may no longer read the datastore.`;
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_11__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
     }
-    const isRequested = isUpgrade || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_14__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
-    if (!isOlder && !(isRequested && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isLaterPatchDeclared */ .Do)(host)))
+    const isRequested = isUpgrade || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
+    if (!isOlder && !(isRequested && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isLaterPatchDeclared */ .Do)(host)))
         return null;
     const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
 }
 
 
@@ -25243,16 +25245,16 @@ function planRepairInOutage(facts, blocked) {
 /* harmony export */   x8: () => (/* binding */ findUnfinishedUpgrade),
 /* harmony export */   yj: () => (/* binding */ halt)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35461);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72625);
-/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80596);
-/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(23605);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35411);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35461);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(72625);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80596);
+/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(23605);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35411);
 
 
 
@@ -25275,8 +25277,8 @@ function findUnfinishedUpgrade(start, now, steps) {
     if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done'))
         return null;
     const running = host.isInService ? host.node?.version : null;
-    const recorded = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .stateBeforeRestart */ .OG)(start, host);
-    const before = running && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(running, last.version) ? { ...recorded, version: running } : recorded;
+    const recorded = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .stateBeforeRestart */ .OG)(start, host);
+    const before = running && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(running, last.version) ? { ...recorded, version: running } : recorded;
     return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
 function failedBeforeStart(start, now, step) {
@@ -25284,23 +25286,23 @@ function failedBeforeStart(start, now, step) {
     if (step.action !== 'restart-service' || step.state !== 'failed' || !step.version || !host)
         return false;
     if (host.keepsExiting)
-        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .exitsOnOtherRelease */ .gT)(host, step.version);
+        return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .exitsOnOtherRelease */ .gT)(host, step.version);
     const service = host.service(step.role);
     return service?.state === 'running' && service.instance === start.host(step.host)?.service(step.role)?.instance;
 }
 function hasReleaseFailed(start, upgrade, failedHosts) {
     const previous = upgrade.before.version ?? start.host(upgrade.host)?.current?.installedRelease ?? '';
-    const isRepairBackwards = start.state.intent.maintenance === undefined && !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(previous, upgrade.release);
+    const isRepairBackwards = start.state.intent.maintenance === undefined && !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(previous, upgrade.release);
     return failedHosts.includes(upgrade.host) && !isRepairBackwards;
 }
 function isSafeToRollBack(host, upgrade) {
     const [release, version] = [upgrade.release, upgrade.before.version ?? ''];
-    if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(version, release))
+    if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(version, release))
         return false;
-    return host.host.role === 'agent' || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(release, version, !host.isOnSqlite);
+    return host.host.role === 'agent' || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(release, version, !host.isOnSqlite);
 }
 function shouldRollBack(start, host, upgrade) {
-    if (!start.host(host.name)?.isInService && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(upgrade.release, upgrade.before.version ?? ''))
+    if (!start.host(host.name)?.isInService && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(upgrade.release, upgrade.before.version ?? ''))
         return false;
     return isSafeToRollBack(host, upgrade);
 }
@@ -25309,26 +25311,26 @@ function planUpgradeRollback(facts, upgrade) {
     const host = facts.host(upgrade.host);
     const done = facts.state.observed.done.slice(upgrade.doneCount).map(({ action }) => action);
     if (host === undefined || done.includes('await-workloads'))
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)([]);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .stop */ .ds)([]);
     const why = `k3s ${release} has not come up, so the node returns to ${before.version}.`;
     const action = replaceRelease(host, before.version ?? '');
     if (!done.includes('restart-service')) {
-        const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkQuorumKept */ .Sj)(facts, host);
-        return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)(refused) : (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, action);
+        const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkQuorumKept */ .Sj)(facts, host);
+        return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .stop */ .ds)(refused) : (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .batch */ .vA)(host.name, why, action);
     }
-    const blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .clusterBlockers */ .Sd)(facts);
+    const blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterBlockers */ .Sd)(facts);
     if (blockers.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .stop */ .ds)(blockers.map((each) => ({ ...each, retryable: true })));
-    const isVerified = host.host.role === 'agent' || [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values()].includes((0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .recordedWayBack */ .N9)(facts).release);
-    const endsRecord = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) === host && isVerified;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .stop */ .ds)(blockers.map((each) => ({ ...each, retryable: true })));
+    const isVerified = host.host.role === 'agent' || [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values()].includes((0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .recordedWayBack */ .N9)(facts).release);
+    const endsRecord = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts) === host && isVerified;
     const end = endsRecord ? { action: 'end-maintenance', halts: release } : halt(facts, release);
-    return ((0,_node_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .verifyRestart */ .Nb)(facts, { host, why, action }, before) ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .batch */ .vA)(host.name, why, end, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_7__/* .finishRestart */ .BM)(facts, host)));
+    return ((0,_node_restart_js__WEBPACK_IMPORTED_MODULE_8__/* .verifyRestart */ .Nb)(facts, { host, why, action }, before) ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .batch */ .vA)(host.name, why, end, ...(0,_node_restart_js__WEBPACK_IMPORTED_MODULE_8__/* .finishRestart */ .BM)(facts, host)));
 }
 function replaceRelease({ host }, version) {
     return { action: 'restart-service', role: host.role, version, replacesFailed: true };
 }
 function halt(facts, halts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
     return record === null ? { action: 'end-maintenance', halts } : { action: 'record-maintenance', record, halts };
 }
 
@@ -25433,21 +25435,21 @@ function catchesUpLater(facts, request, host) {
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15072);
 /* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50264);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(23658);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58523);
-/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(84957);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38110);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(17146);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(23658);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(58523);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(84957);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(38110);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(17146);
 
 
 
@@ -25470,8 +25472,8 @@ function resume({ mode, host, onlyOutdated }) {
 }
 function ownOptions({ allowsUnchanged, onlyOutdated }) {
     if (!allowsUnchanged || onlyOutdated)
-        return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('command')}`;
-    return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('allow-unchanged')}`;
+        return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionToChange */ .fN)('command')}`;
+    return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('command')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionToChange */ .fN)('allow-unchanged')}`;
 }
 function abandon(record) {
     return { ...resume({ ...record, onlyOutdated: undefined }), abandon: true };
@@ -25481,13 +25483,13 @@ function orAbandon(record, remedy) {
 }
 function describeUnfinished(facts, record, request) {
     const { target, active } = record;
-    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).backup;
-    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, target ?? '');
-    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedWayBack */ .N9)(facts).backup;
+    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsVersion */ .hu)(host, target ?? '');
+    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
-    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(host.declaredVersion, target));
+    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(host.declaredVersion, target));
     const work = target === null ? 'A restart' : `${isDowngrade ? 'A downgrade' : 'An upgrade'} to ${target}`;
-    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(pending)}`;
+    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
     const activeHost = facts.host(active?.host ?? '');
     if (activeHost?.isCordonedByUs)
@@ -25496,7 +25498,7 @@ function describeUnfinished(facts, record, request) {
         sentences.push(`The new release has not been verified on ${active.host}.`);
     if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)
         sentences.push('The commit has changed, so a playbook would also run on the finished nodes again.');
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findFaultOfHost */ .x6)(facts);
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findFaultOfHost */ .x6)(facts);
     if (fault !== null)
         sentences.push(fault);
     const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
@@ -25510,96 +25512,96 @@ function adviseOnRecord(facts, record, request) {
     const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
     if (reverted !== null)
         return reverted;
-    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .formatTarget */ .P4)([host.host]) === newTarget);
+    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .formatTarget */ .P4)([host.host]) === newTarget);
     if (newTarget !== null && !isNewTargetHalted)
         return adviseOnNewTarget(facts, record, newTarget);
-    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsNewerVersion */ .iM);
+    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsNewerVersion */ .iM);
     if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
         return adviseInstallingDeclared(facts, record, 'To continue,');
     const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
     if (request !== undefined)
         sentences.push(describeDifference(record, request));
-    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
+    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
     let condition = 'If its run has ended';
     if (stoppedAt?.keepsExiting)
         condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
-    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .continuesOnApply */ .mq)(facts))
+    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .continuesOnApply */ .mq)(facts))
         condition = 'Once its workloads are ready, the next apply continues. If you cannot wait';
     let options = '';
     if (record.usesCommand)
         options = ` and ${ownOptions(record)}`;
     else if (request?.usesCommand && record.target === null)
-        options = ` without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}`;
-    const commands = [...listServersInTheWay(facts, record).map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .uncordon */ .Jz), resume(record)];
-    const wayOn = `${condition}, continue with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...commands)}${options}`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
-        sentences.push(`${wayOn}, or give it up with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`);
-    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findFaultOfHost */ .x6)(facts) !== null || mayAwaitVoteOnly(facts))
+        options = ` without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('command')}`;
+    const commands = [...listServersInTheWay(facts, record).map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .uncordon */ .Jz), resume(record)];
+    const wayOn = `${condition}, continue with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...commands)}${options}`;
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
+        sentences.push(`${wayOn}, or give it up with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))}.`);
+    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findFaultOfHost */ .x6)(facts) !== null || mayAwaitVoteOnly(facts))
         sentences.push(`${wayOn}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
-    const remedy = orAbandon(record, record.usesCommand ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(...commands));
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+    const remedy = orAbandon(record, record.usesCommand ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyOf */ .SM)(...commands));
     return { text: sentences.join(' '), remedy };
 }
 function mayAwaitVoteOnly(facts) {
-    const isTainted = facts.hosts.some(({ node }) => node?.otherTaints?.includes(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_1__/* .VOTE_ONLY */ .mQ));
-    return isTainted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined;
+    const isTainted = facts.hosts.some(({ node }) => node?.otherTaints?.includes(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_2__/* .VOTE_ONLY */ .mQ));
+    return isTainted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined;
 }
 function listServersInTheWay(facts, { pending }) {
     const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
-    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)((0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_4__/* .listTakenOutHosts */ .n)(facts).filter(({ isMember }) => isMember)) : [];
+    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)((0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_5__/* .listTakenOutHosts */ .n)(facts).filter(({ isMember }) => isMember)) : [];
 }
 function adviseOnRevertedFix(facts, record) {
-    const fix = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
+    const fix = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
     const host = facts.hosts.find((each) => {
-        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(each);
-        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)(declared, record.target);
-        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(each);
+        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(each);
+        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(declared, record.target);
+        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsVersion */ .hu)(each);
     });
-    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasUpgradeFailed */ .au)(facts);
-    if (host === undefined || (hasFixFailed && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).release)))
+    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .hasUpgradeFailed */ .au)(facts);
+    if (host === undefined || (hasFixFailed && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedWayBack */ .N9)(facts).release)))
         return null;
-    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
-    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}.`;
+    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
+    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(resume(record))}.`;
     const next = hasFixFailed
-        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeWayBack */ .In)(facts, record, resume(record))}`
-        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
-    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
-    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE) };
+        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeWayBack */ .In)(facts, record, resume(record))}`
+        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
+    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
+    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE) };
 }
 function adviseOnNewTarget(facts, record, declared) {
-    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
-    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_13__/* .retargetsRecord */ .X4)(facts, record, record))
+    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
+    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_14__/* .retargetsRecord */ .X4)(facts, record, record))
         return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. ${lead}`);
     const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
         return {
-            text: `${cause} To give it up, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`,
-            remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(abandon(record)),
+            text: `${cause} To give it up, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))}.`,
+            remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyOf */ .SM)(abandon(record)),
         };
-    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
-    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE) };
+    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE) };
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerNeedingRestore */ .Rb)(facts);
+    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server !== undefined) {
-        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
-        return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE) };
+        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE) };
     }
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const changesRole = failed && role && role !== failed.desiredRole;
     const edit = changesRole ? `first keep ${failed.name} ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__/* .withArticle */ .vJ)(role)} in the inventory` : '';
-    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO, edit);
-    return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : remedy) };
+    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO, edit);
+    return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE : remedy) };
 }
 function mayPredateUpgrade({ members, state: { intent } }) {
-    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
+    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_9__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
 }
 function findNewTarget(facts, record) {
     if (mayPredateUpgrade(facts))
         return null;
-    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_13__/* .findTarget */ .FB)(facts, record);
+    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_14__/* .findTarget */ .FB)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -25609,57 +25611,57 @@ function describeDifference(record, request) {
         return `It covers ${record.host ?? 'every host'}, but this run is for ${request.host ?? 'every host'}.`;
     }
     if (request.usesCommand === record.usesCommand)
-        return `It began without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('only-outdated')}.`;
+        return `It began without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('only-outdated')}.`;
     const [began, now] = record.usesCommand ? ['with', 'none'] : ['without', 'one'];
-    return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
+    return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(hosts);
-    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .uncordon */ .Jz)(name));
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(hosts);
+    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
     if (uncordons.length > 0) {
-        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...uncordons)}.`);
+        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...uncordons)}.`);
     }
     if (unreachable.length > 0)
         fixes.push(describeUnreachableHosts(record, unreachable));
     const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
-    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
+    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
     const reconnect = names.map((host) => ({ kind: 'reconnect', host }));
     const actions = [...reconnect, ...uncordons, record.usesCommand ? { kind: 'manual' } : resume(record)];
     return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
-        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
-        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
+        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
+        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
-    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
+    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
     return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findUnstartedRelease */ .VR)(facts, host) === null)
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
     const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
-    const override = `If its log shows a damaged datastore, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
+    const override = `If its log shows a damaged datastore, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .openDeadline */ .LH)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
-    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`;
-    const remedy = orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)({ kind: 'wait' }));
+    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))}.`;
+    const remedy = orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyOf */ .SM)({ kind: 'wait' }));
     return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
 }
 
@@ -25682,25 +25684,25 @@ function checkCommandDeadline(facts) {
 /* harmony export */   dT: () => (/* binding */ checkBeforeRestart),
 /* harmony export */   tt: () => (/* binding */ refuseVersion)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(94834);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(94834);
 /* harmony import */ var _core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38668);
 /* harmony import */ var _core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(70205);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
-/* harmony import */ var _core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71185);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35566);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67322);
+/* harmony import */ var _core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71185);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35566);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(53412);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(32491);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19692);
-/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(11009);
-/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(86181);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(15977);
+/* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19692);
+/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(11009);
+/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(86181);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(15977);
 
 
 
@@ -25720,15 +25722,15 @@ function checkCommandDeadline(facts) {
 
 
 
-function refuse(code, { name }, message, remedy = _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE) {
+function refuse(code, { name }, message, remedy = _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .MANUAL */ .vE) {
     return [{ code, message, hosts: [name], remedy }];
 }
-const listHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_15__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
+const listHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_16__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
     if (host.isCordonedByUs)
         return true;
-    return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
+    return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_8__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
 }));
-const checkHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_15__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
+const checkHostsOutOfService = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_16__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
 function checkBeforeRestart(facts, host) {
     const outOfService = listHostsOutOfService(facts);
     const others = outOfService.filter((other) => other !== host);
@@ -25738,14 +25740,14 @@ function checkBeforeRestart(facts, host) {
     return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
 function checkQuorumKept(facts, host) {
-    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_13__/* .checkVoterRestart */ .S1)(facts, host) : null;
+    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_14__/* .checkVoterRestart */ .S1)(facts, host) : null;
     return refusal === null ? [] : [refusal];
 }
 function checkHealth(facts, hosts = facts.hosts) {
     const refused = (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkEndState */ .$j)(facts, hosts);
     if (refused.length > 0)
         return refused;
-    const finished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
+    const finished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
     return hosts.flatMap((host) => {
         const unmet = finished.includes(host.name) && host.current !== null ? (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) : null;
         return unmet === null ? [] : (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseUnmet */ .eq)(facts, host, unmet);
@@ -25753,14 +25755,14 @@ function checkHealth(facts, hosts = facts.hosts) {
 }
 function checkRestartable(facts, host) {
     const { name } = host;
-    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_14__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_14__/* .disruptionBlocker */ .C9)(facts, host);
+    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_15__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_15__/* .disruptionBlocker */ .C9)(facts, host);
     if (blocker?.code === 'old-k3s') {
         const runs = facts.state.observed.isLive ? 'runs' : 'was declared with';
-        const setting = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .upgradesOnApply */ .$c)(facts)
-            ? ` Set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .UPGRADE */ .XU}: false until a supported release runs and is declared.`
+        const setting = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .upgradesOnApply */ .$c)(facts)
+            ? ` Set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_4__/* .UPGRADE */ .XU}: false until a supported release runs and is declared.`
             : '';
-        const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .OLDEST_SUPPORTED */ .nq} or later. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseUpgradeByHand */ .xp)(host.host)}${setting}`;
-        return [(0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .withNewMessage */ .Ev)(blocker, message)];
+        const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .OLDEST_SUPPORTED */ .nq} or later. ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseUpgradeByHand */ .xp)(host.host)}${setting}`;
+        return [(0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .withNewMessage */ .Ev)(blocker, message)];
     }
     if (blocker !== null)
         return [blocker];
@@ -25779,7 +25781,7 @@ function checkRole(facts, host) {
 function checkOtherServersUncordoned(facts, host) {
     if (host.desiredRole !== 'server')
         return [];
-    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_12__/* .requireNoServerOut */ .A)(facts, host);
+    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_13__/* .requireNoServerOut */ .A)(facts, host);
     if (takenOut !== null)
         return [takenOut];
     if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(facts.state.intent, 'cordoned-server'))
@@ -25787,7 +25789,7 @@ function checkOtherServersUncordoned(facts, host) {
     const other = facts.hosts.find((each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs);
     if (other === undefined)
         return [];
-    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or lift a leftover cordon with ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_11__/* .quoteWords */ .AD)('kubectl', 'uncordon', other.host.nodeName ?? other.name)}. Then run this again. If you keep it cordoned on purpose, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
+    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or lift a leftover cordon with ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_12__/* .quoteWords */ .AD)('kubectl', 'uncordon', other.host.nodeName ?? other.name)}. Then run this again. If you keep it cordoned on purpose, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
     return refuse('cordoned-server', host, message);
 }
 function checkNoCordonLeft(hosts) {
@@ -25795,14 +25797,14 @@ function checkNoCordonLeft(hosts) {
     return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_18__/* .namesOf */ .eZ)(cordoned))];
 }
 function refuseUntilApplied(hosts) {
-    const cause = `An apply has work to do on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(hosts)}.`;
-    return (0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .findingToNotice */ .jO)('pending-change', { ...(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .finding */ .gk)(cause, 'Before you repeat this command, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ), hosts });
+    const cause = `An apply has work to do on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_9__/* .listObjects */ .L)(hosts)}.`;
+    return (0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .findingToNotice */ .jO)('pending-change', { ...(0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .finding */ .gk)(cause, 'Before you repeat this command, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .APPLY */ .pJ), hosts });
 }
 function checkAfterRestart(facts, host, before, target) {
     const unhealthy = (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host]);
     if (unhealthy.length > 0)
         return unhealthy.map((each) => ({ ...each, retryable: true }));
-    if (target !== undefined && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsVersion */ .hu)(host, target))
+    if (target !== undefined && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .runsVersion */ .hu)(host, target))
         return refuseVersion(host, target);
     return checkSameNode(facts, host, before, (target ?? before.target) !== undefined);
 }
@@ -25813,13 +25815,13 @@ function refuseVersion(host, target) {
 function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
     const { name, node, nodeVersion } = host;
     const keepsVersion = !isUpgrade && !(0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'version-skew');
-    if (keepsVersion && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(before.version ?? '', nodeVersion)) {
-        const message = `k3s on ${name} has changed from ${before.version} to ${nodeVersion}. To change versions, use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('upgrade')}, which checks the path and the order. To accept this version and continue, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('version-skew')}.`;
+    if (keepsVersion && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .versionsDiffer */ .Oi)(before.version ?? '', nodeVersion)) {
+        const message = `k3s on ${name} has changed from ${before.version} to ${nodeVersion}. To change versions, use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('upgrade')}, which checks the path and the order. To accept this version and continue, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('version-skew')}.`;
         return refuse('not-verified', host, message);
     }
     if (before.address === undefined || before.address === node?.address || (0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'node-address'))
         return [];
-    const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .formatIgnoreOption */ .bz)('node-address')}.`;
+    const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('node-address')}.`;
     return refuse('not-verified', host, message);
 }
 
@@ -25836,17 +25838,17 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
-/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58523);
-/* harmony import */ var _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55532);
-/* harmony import */ var _core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97133);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58523);
+/* harmony import */ var _core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55532);
+/* harmony import */ var _core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(97133);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
 /* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(53412);
-/* harmony import */ var _core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85324);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(72625);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35411);
+/* harmony import */ var _core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85324);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(72625);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35411);
 
 
 
@@ -25860,17 +25862,17 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 
 function beginRestart(facts, restart) {
     const { host, why, action } = restart;
-    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkBeforeRestart */ .dT)(facts, host);
+    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkBeforeRestart */ .dT)(facts, host);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .stop */ .ds)(refused);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .stop */ .ds)(refused);
     const beforeRestart = [];
     if (host.isSteady && !host.isDrained)
         beforeRestart.push(buildDrain(facts, restart));
     beforeRestart.push(...(restart.preparation ?? []));
     if (beforeRestart.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .batch */ .vA)(host.name, why, ...beforeRestart);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .batch */ .vA)(host.name, why, ...beforeRestart);
     const waits = restart.awaitsAtOnce ? awaitReturn(facts, restart, host.node?.beforeRestart ?? {}) : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
 }
 function withBackup(action) {
     if (action.action === 'restart-service')
@@ -25886,18 +25888,18 @@ function buildDrain({ members }, { host, action }) {
     const drain = host.drainForRestart;
     if (drain.pods === 'keep-running')
         return members.nodes?.size === 1 ? { ...drain, onlyCordons: true } : drain;
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion) ? { ...drain, isDowngrade: true } : drain;
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion) ? { ...drain, isDowngrade: true } : drain;
 }
 function recordNode(host) {
-    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
+    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
 }
 function verifyRestart(facts, restart, before) {
     const { host, why, action } = restart;
     const wasAwaitedSinceRestart = host.did('await-ready', action.action);
     if (!wasAwaitedSinceRestart)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
-    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
-    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .stop */ .ds)(refused) : null;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
+    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
+    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .stop */ .ds)(refused) : null;
 }
 function awaitReturn(facts, restart, before) {
     const { role } = restart.host.host;
@@ -25909,20 +25911,20 @@ function awaitReturn(facts, restart, before) {
         ...(version !== undefined && { version }),
         ...(reachesKubelet && { reachesKubelet }),
     };
-    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
+    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
 }
 function isLeftToUpgrade(facts, host) {
-    const { target, active } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts) ?? {};
-    return Boolean(target) && active?.host === host.name && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .runOf */ .ng)(facts.state).kind === 'apply' && !host.wasStarted;
+    const { target, active } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts) ?? {};
+    return Boolean(target) && active?.host === host.name && (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .runOf */ .ng)(facts.state).kind === 'apply' && !host.wasStarted;
 }
 function awaitsWorkloads(facts, host) {
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host || isLeftToUpgrade(facts, host))
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host || isLeftToUpgrade(facts, host))
         return false;
     const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
-    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(facts.state.intent);
+    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .isDriftCheck */ .Ub)(facts.state.intent);
 }
 function finishRestart(facts, host) {
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(facts.state.intent))
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .isDriftCheck */ .Ub)(facts.state.intent))
         return [{ action: 'uncordon' }];
     if (isLeftToUpgrade(facts, host) && host.isCordonedByUs)
         return [{ action: 'uncordon', precedesWait: true }];
@@ -25936,10 +25938,10 @@ function buildWorkloadWait(facts, host) {
         wait = { ...wait, acceptsStranded: true };
     if (host.node?.unschedulable && !host.isCordonedByUs)
         wait = { ...wait, staysCordoned: true };
-    const gainedTaints = (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listGainedTaints */ .w8)((0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .listTaintsBefore */ .Jf)(facts, host), (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .listTaints */ .eI)(host.node));
+    const gainedTaints = (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .listGainedTaints */ .w8)((0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .listTaintsBefore */ .Jf)(facts, host), (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .listTaints */ .eI)(host.node));
     if (gainedTaints.length > 0)
         wait = { ...wait, gainedTaints };
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
+    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_1__/* .listTakenOutHosts */ .n)(facts).length > 0)
         wait = { ...wait, takenOut: 'other' };
     return wait;
 }
@@ -25948,9 +25950,9 @@ function decideIfUnready(facts, host) {
     if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
         return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
     }
-    const isRollout = (0,_core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_4__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
-    const hasNewRelease = host.did('restart-service') && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
-    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
+    const isRollout = (0,_core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_5__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
+    const hasNewRelease = host.did('restart-service') && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
+    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }
 
 
@@ -26971,18 +26973,18 @@ function beginsWithMembershipChange(remedy) {
 /* harmony import */ var _core_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17634);
 /* harmony import */ var _core_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(55985);
 /* harmony import */ var _core_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(65118);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(50264);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(37955);
-/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(85881);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_adoption_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(67457);
-/* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(14717);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(37444);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(46463);
-/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(76804);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(37955);
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(85881);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(79785);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_adoption_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(67457);
+/* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(14717);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(8345);
+/* harmony import */ var _core_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(37444);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(46463);
+/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(76804);
 
 
 
@@ -27005,7 +27007,7 @@ function beginsWithMembershipChange(remedy) {
 
 
 function refuse(code, { name }, text, ...actions) {
-    return { code, hosts: [name], ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .inlineCommands */ .i5)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .advise */ .TH)(text, ...actions)) };
+    return { code, hosts: [name], ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .inlineCommands */ .i5)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .advise */ .TH)(text, ...actions)) };
 }
 const renameBlocker = ({ members, state }, hostFacts) => {
     const { host, before, leaving, movedAcross } = hostFacts.entry;
@@ -27041,7 +27043,7 @@ const checkRunnerNode = ({ state }, host) => {
 };
 const checkAdoption = (facts, host) => {
     const { intent } = facts.state;
-    if (facts.isAdopted || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
+    if (facts.isAdopted || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_18__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
         return null;
     if (facts.members.recoveries.lastReset !== null)
         return null;
@@ -27049,41 +27051,41 @@ const checkAdoption = (facts, host) => {
     const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
     if (needsNoRoleChange)
         return null;
-    const followsLoss = (0,_core_state_adoption_js__WEBPACK_IMPORTED_MODULE_13__/* .makesUpForLoss */ .B5)(facts, host);
-    const isLost = (each) => (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_15__/* .isGivenUp */ .hF)(facts, each);
+    const followsLoss = (0,_core_state_adoption_js__WEBPACK_IMPORTED_MODULE_14__/* .makesUpForLoss */ .B5)(facts, host);
+    const isLost = (each) => (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_16__/* .isGivenUp */ .hF)(facts, each);
     if (followsLoss && (intent.forceUnreachable || facts.hosts.some(isLost)))
         return null;
     return refuseBeforeAdoption(facts, host, followsLoss);
 };
 function refuseBeforeAdoption(facts, host, followsLoss) {
     const { name, runningRole } = host;
-    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_19__/* .withArticle */ .vJ)(runningRole)}`;
+    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_20__/* .withArticle */ .vJ)(runningRole)}`;
     const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
     if (runningRole !== null && followsLoss) {
-        const dead = (0,_core_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_16__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
+        const dead = (0,_core_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_17__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
         if (dead !== undefined)
             return { ...refuse('adoption', host, cause), causedBy: dead.name };
         if (runningRole === 'agent')
-            return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .FORCED_APPLY */ .ns);
+            return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__/* .FORCED_APPLY */ .ns);
         const [ghost] = (0,_core_diagnosis_cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_4__/* .ghostMembers */ .LM)(facts);
         if (ghost !== undefined)
             return (0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)('adoption', { ...ghost, hosts: [name] });
-        return refuse('adoption', host, `${cause} If a server is permanently lost, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .FORCED_APPLY */ .ns);
+        return refuse('adoption', host, `${cause} If a server is permanently lost, run:`, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__/* .FORCED_APPLY */ .ns);
     }
     const fix = (0,_core_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_core_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseUnjoinedServer */ .ID)(facts, host);
     if (fix !== null)
         return (0,_core_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_core_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
-    if (runningRole !== null || (0,_core_state_adoption_js__WEBPACK_IMPORTED_MODULE_13__/* .joinsAfterAdoption */ .Co)(facts, host)) {
+    if (runningRole !== null || (0,_core_state_adoption_js__WEBPACK_IMPORTED_MODULE_14__/* .joinsAfterAdoption */ .Co)(facts, host)) {
         const role = runningRole ?? 'agent';
-        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_19__/* .withArticle */ .vJ)(role)} for now, and run:`;
-        return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ);
+        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_20__/* .withArticle */ .vJ)(role)} for now, and run:`;
+        return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__/* .APPLY */ .pJ);
     }
-    if (host.hasEtcdDatastore && host.isMember && !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_14__/* .isForeign */ .jq)(facts, host)) {
+    if (host.hasEtcdDatastore && host.isMember && !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_15__/* .isForeign */ .jq)(facts, host)) {
         const start = (0,_core_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .startService */ .iL)(host, 'server');
-        if (start !== _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ)
-            return refuse('adoption', host, `${cause} Start k3s there:`, start, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ);
+        if (start !== _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__/* .APPLY */ .pJ)
+            return refuse('adoption', host, `${cause} Start k3s there:`, start, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__/* .APPLY */ .pJ);
     }
-    return refuse('adoption', host, `${cause} To join it first, run:`, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .rejoin */ .AH)(name));
+    return refuse('adoption', host, `${cause} To join it first, run:`, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__/* .rejoin */ .AH)(name));
 }
 const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     if (owner === undefined || owner.desiredRole === 'server')
@@ -27092,22 +27094,22 @@ const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     if (!isPartOfMove)
         return null;
     const cause = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server.`;
-    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_18__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
-    return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_12__/* .APPLY */ .pJ);
+    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_19__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
+    return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_13__/* .APPLY */ .pJ);
 };
 const versionBlocker = (_facts, host) => {
     const version = host.nodeVersion;
-    if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__/* .isOlderThan */ .UM)(version, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__/* .OLDEST_SUPPORTED */ .nq))
+    if (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(version, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq))
         return null;
-    const message = `${host.name} runs k3s ${version}, but role changes require ${_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_20__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
+    const message = `${host.name} runs k3s ${version}, but role changes require ${_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
     return refuse('old-k3s', host, message);
 };
 const checkHeadscaleServer = ({ state }, host) => {
-    const isExempt = (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__/* .runOf */ .ng)(state).kind === 'drain' || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_17__/* .rejoinTarget */ .zt)(state.intent) === host.name;
+    const isExempt = (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_18__/* .runOf */ .ng)(state).kind === 'drain' || (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_18__/* .rejoinTarget */ .zt)(state.intent) === host.name;
     if (!host.needsManualRestart || isExempt)
         return null;
-    const advice = (0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseManualRestart */ .Uo)(_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_11__/* .COMMANDS */ .Lo[state.intent.mode].upgrades ? 'upgrade' : 'restart');
-    return refuse('hosts-headscale', host, `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_9__/* .explainManualRestart */ .Hb)(host)} ${advice}`);
+    const advice = (0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseManualRestart */ .Uo)(_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_12__/* .COMMANDS */ .Lo[state.intent.mode].upgrades ? 'upgrade' : 'restart');
+    return refuse('hosts-headscale', host, `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_10__/* .explainManualRestart */ .Hb)(host)} ${advice}`);
 };
 function firstOf(...checks) {
     return (facts, host) => {
@@ -27511,17 +27513,17 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   zV: () => (/* binding */ checkClockSkew)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21405);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97711);
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19209);
-/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81695);
+/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(81695);
 /* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(93547);
-/* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6122);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81513);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(7063);
-/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38500);
-/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62040);
+/* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(6122);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81513);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7063);
+/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38500);
+/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62040);
 
 
 
@@ -27534,14 +27536,14 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 
 
 
-const WAL_BYTES = 512 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .MIB */ .D;
-const RECOMMENDED_BYTES = 2048 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .MIB */ .D;
-const MINIMUM_BYTES = 16 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .MIB */ .D;
+const WAL_BYTES = 512 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .MIB */ .D;
+const RECOMMENDED_BYTES = 2048 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .MIB */ .D;
+const MINIMUM_BYTES = 16 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .MIB */ .D;
 function notMeasured(code, host, what, why) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)(code);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)(code);
     const lead = `The ${what} of ${host.name} could not be read`;
     const fix = `Check the ${what} on the host.`;
-    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_5__/* .canProbe */ .rt)(host))
+    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_6__/* .canProbe */ .rt)(host))
         return result('unknown', [host.name], `${lead}: ${why}.`, fix);
     return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
 }
@@ -27556,15 +27558,15 @@ function checkDiskSpace(scope, probes) {
         .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
 }
 function checkHostDisk(scope, probes, host, datastoreBytes) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('disk-space');
-    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('disk-space');
+    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
     if (disk.kind === 'unknown')
         return notMeasured('disk-space', host, 'free disk space', disk.why);
     const { path, freeBytes } = disk.value;
     const startsEtcd = scope.joining.includes(host) || scope.has(host, (step) => 'toEtcd' in step);
     const { bytes, purpose } = estimateSpace(startsEtcd, scope.stepsOf(host), datastoreBytes);
-    const need = `${purpose} needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(bytes)}`;
-    const evidence = `${host.name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(freeBytes)} free in ${path}, and ${need}.`;
+    const need = `${purpose} needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(bytes)}`;
+    const evidence = `${host.name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(freeBytes)} free in ${path}, and ${need}.`;
     const fix = 'Free some space there, or enlarge the file system.';
     if (freeBytes < bytes)
         return result('failure', [host.name], evidence, fix);
@@ -27596,19 +27598,19 @@ function checkVersionSkew(scope, probes, hosts) {
         .filter((host) => !scope.isStoppedForChange(host))
         .map((host) => {
         const { name } = host;
-        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, name, ({ version }) => version);
+        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, name, ({ version }) => version);
         if (installed.kind === 'unknown')
             return notMeasured('version-skew', host, 'k3s version', installed.why);
-        const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)(listReferenceServers(scope).map(({ nodeVersion }) => nodeVersion));
-        const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseOnOtherRelease */ .x)(host, installed.value, oldest);
+        const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .oldestOf */ .TW)(listReferenceServers(scope).map(({ nodeVersion }) => nodeVersion));
+        const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseOnOtherRelease */ .x)(host, installed.value, oldest);
         return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
 }
 function compareWithServers(scope, probes, installation) {
     const { name, label, installed, maxLag, fix } = installation;
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('version-skew');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('version-skew');
     const versionOf = (server) => {
-        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, server.name, ({ version }) => version);
+        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, server.name, ({ version }) => version);
         return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(probed, null);
     };
     const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
@@ -27617,17 +27619,17 @@ function compareWithServers(scope, probes, installation) {
     const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
     if (versions.every((version) => version === installed))
         return result('pass', [name], evidence);
-    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
+    const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
     const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
     const joinsEtcd = scope.joining.some((host) => host.name === name);
-    const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .haveDifferentEtcdMinors */ .Yn)(version, installed));
-    if (isAllowed && !mixesEtcd && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .hasUnfinishedUpgrade */ .k2)(scope.facts))
+    const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .haveDifferentEtcdMinors */ .Yn)(version, installed));
+    if (isAllowed && !mixesEtcd && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedUpgrade */ .k2)(scope.facts))
         return result('pass', [name], evidence);
     if (isAllowed && !mixesEtcd)
         return result('warning', [name], evidence, fix);
     const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
-    const failure = { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
+    const failure = { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
     return joinsEtcd ? { ...failure, bindsRepair: true } : failure;
 }
 const SKEW_SECONDS = { warning: 1, failure: 60 };
@@ -27637,13 +27639,13 @@ function checkClockSkew(scope, probes) {
         .map((host) => checkHostClock(scope, probes, host));
 }
 function checkHostClock(scope, probes, host) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('clock-skew');
-    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('clock-skew');
+    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
     if (own.kind === 'unknown')
         return notMeasured('clock-skew', host, 'clock', own.why);
     let worst = { seconds: 0, peer: '' };
     for (const peer of listReferenceServers(scope)) {
-        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
+        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
         if (other.kind === 'unknown')
             return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
         const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
@@ -27661,7 +27663,7 @@ function checkHostClock(scope, probes, host) {
     return result(status, [host.name], evidence, 'Synchronize both with NTP, for example with "timedatectl set-ntp true".');
 }
 function checkConfiguration(scope, configs) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('configuration');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('configuration');
     const common = (0,_core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_11__/* .findCommonCommands */ .f)(scope.facts.hosts);
     return [...configs].flatMap(([name, problems]) => {
         if (problems.kind === 'unknown') {
@@ -27680,7 +27682,7 @@ function checkComposeFlags(scope, name) {
     if (host === undefined || host.runsUnderSystemd)
         return [];
     const targets = scope.stepsOf(host).find((step) => step.action === 'prepare-service')?.targets ?? [];
-    return (0,_core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .checkCriticalFlags */ .v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
+    return (0,_core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .checkCriticalFlags */ .v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
 }
 
 
@@ -28351,13 +28353,13 @@ function commandOf(state) {
 /* harmony export */   YV: () => (/* binding */ checkCgroups),
 /* harmony export */   wm: () => (/* binding */ checkKnownIssues)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32729);
-/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79785);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74053);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7063);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32729);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24604);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79785);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74053);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7063);
 
 
 
@@ -28365,27 +28367,27 @@ function commandOf(state) {
 
 
 
-const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('known-issues');
+const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('known-issues');
 function checkKnownIssues(scope) {
     const byRole = [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()];
-    const merged = byRole.flatMap((hosts) => (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .mergeByEvidence */ .Jr)(hosts.flatMap((host) => checkHost(scope, host))));
+    const merged = byRole.flatMap((hosts) => (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .mergeByEvidence */ .Jr)(hosts.flatMap((host) => checkHost(scope, host))));
     const unchecked = scope.changing.flatMap(({ name, declaredVersion }) => {
-        const found = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_0__/* .describeUncheckedRelease */ .hM)(declaredVersion);
+        const found = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUncheckedRelease */ .hM)(declaredVersion);
         return found === null ? [] : result('warning', [name], found.cause, found.fix);
     });
     return [
-        ...merged.map((each) => ({ ...each, evidence: `On ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(each.hosts)}, ${each.evidence}` })),
-        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .mergeByEvidence */ .Jr)(unchecked),
+        ...merged.map((each) => ({ ...each, evidence: `On ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(each.hosts)}, ${each.evidence}` })),
+        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .mergeByEvidence */ .Jr)(unchecked),
     ];
 }
 function checkHost({ facts }, host) {
-    return (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeIssues */ ._L)(facts, host).map(({ cause, fix, isInferred }) => result(isInferred ? 'warning' : 'failure', [host.name], cause, fix));
+    return (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeIssues */ ._L)(facts, host).map(({ cause, fix, isInferred }) => result(isInferred ? 'warning' : 'failure', [host.name], cause, fix));
 }
 const CGROUP_V2_SINCE = 35;
 function listHostsLosingCgroupV1({ facts, changing }) {
-    if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades)
+    if (!_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades)
         return [];
-    const needsV2 = (version) => ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(version) ?? 0) >= CGROUP_V2_SINCE;
+    const needsV2 = (version) => ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(version) ?? 0) >= CGROUP_V2_SINCE;
     return changing.filter((host) => needsV2(host.declaredVersion) && !needsV2(host.nodeVersion));
 }
 function checkCgroups(scope, probes) {
@@ -28401,11 +28403,11 @@ function checkCgroups(scope, probes) {
     const rule = `From v1.${CGROUP_V2_SINCE}, the kubelet does not start on cgroup v1`;
     const results = [];
     if (onV1.length > 0) {
-        const fix = `Boot with systemd.unified_cgroup_hierarchy=1, or see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_0__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
-        results.push(result('failure', onV1, `${rule}, which is in use on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(onV1)}.`, fix));
+        const fix = `Boot with systemd.unified_cgroup_hierarchy=1, or see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_1__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
+        results.push(result('failure', onV1, `${rule}, which is in use on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(onV1)}.`, fix));
     }
     if (unprobed.length > 0)
-        results.push(result('unknown', unprobed, `${rule}, and ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(unprobed)} could not be probed.`, 'Run this again.'));
+        results.push(result('unknown', unprobed, `${rule}, and ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(unprobed)} could not be probed.`, 'Run this again.'));
     return results;
 }
 
@@ -28419,13 +28421,13 @@ function checkCgroups(scope, probes) {
 /* harmony export */   o: () => (/* binding */ adviseOnSkew),
 /* harmony export */   x: () => (/* binding */ adviseOnOtherRelease)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67322);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67322);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97711);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92336);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
 
 
 
@@ -28436,43 +28438,43 @@ function checkCgroups(scope, probes) {
 function adviseOnSkew(facts, name, installed) {
     const host = facts.host(name);
     const running = host?.node?.version;
-    if (!running || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .versionsDiffer */ .Oi)(running, installed))
+    if (!running || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(running, installed))
         return null;
-    const servers = [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_4__/* .serverVersions */ .H)(facts).values()];
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)(servers);
-    const isBehind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(running, oldest) && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
+    const servers = [...(0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_5__/* .serverVersions */ .H)(facts).values()];
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)(servers);
+    const isBehind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(running, oldest) && !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
     if (host.runningRole === 'agent' && isBehind)
         return adviseCatchingUp(facts, host, oldest);
-    if (host.needsRejoin || new Set(servers.map(_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)).size < 2)
+    if (host.needsRejoin || new Set(servers.map(_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)).size < 2)
         return null;
     const upgrade = { kind: 'maintenance', mode: 'upgrade' };
     const reverts = facts.hosts
         .filter((each) => each.changesMembership)
         .map((each) => ({ kind: 'declare', host: each.name, role: each.isMember ? 'server' : 'agent' }));
-    const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
-    return { fix, actions: [...reverts, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ, upgrade] };
+    const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
+    return { fix, actions: [...reverts, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ, upgrade] };
 }
 function adviseOnOtherRelease(joining, installed, oldest) {
     const { name, host, nodeVersion } = joining;
-    if ((0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, oldest, true) && (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, installed, true))
-        return `After this change, declare the newer release for every node, and run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
-    const isAhead = joining.isUp('agent') && nodeVersion === installed && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(oldest, installed);
+    if ((0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(installed, oldest, true) && (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(oldest, installed, true))
+        return `After this change, declare the newer release for every node, and run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
+    const isAhead = joining.isUp('agent') && nodeVersion === installed && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(oldest, installed);
     if (!isAhead)
         return `Install k3s ${oldest} on ${name}, and run this again.`;
     const downgrade = { kind: 'maintenance', mode: 'upgrade', host: name, ignorePreflight: ['upgrade-path'] };
-    return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, oldest)} for ${name}, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(downgrade)} before you run this again.`;
+    return `Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(host, oldest)} for ${name}, and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(downgrade)} before you run this again.`;
 }
 function adviseCatchingUp(facts, agent, version) {
     const { name, host } = agent;
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
-    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .targetVersionOf */ .FO)(agent);
-    const run = `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
-    const warning = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, version)
+    const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(agent);
+    const run = `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
+    const warning = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, version)
         ? `The upgrade to ${version} has failed or was abandoned, so first fix any fault that it had on ${name}. `
         : '';
-    if (declared !== '' && (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(declared, version) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
+    if (declared !== '' && (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(declared, version) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
         return { fix: `${warning}To let ${name} catch up, ${run}`, actions: [upgrade] };
-    return { fix: `${warning}Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
+    return { fix: `${warning}Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
 }
 
 
@@ -31227,15 +31229,15 @@ function withNextRestarts(summary, { mayRestart = [], impact, notes, drift }) {
 /* harmony export */   lh: () => (/* binding */ suggestDryRun),
 /* harmony export */   sQ: () => (/* binding */ comparesNothing)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3126);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
-/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18218);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81091);
-/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52759);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(5423);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79785);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
+/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18218);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81091);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52759);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5423);
 
 
 
@@ -31249,7 +31251,7 @@ const REASONS = [
     explainSkippedDriftCheck,
     explainEncryptedEdit,
     explainUnmanagedHosts,
-    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describeUnfinishedAdoption */ .n5)(plan),
+    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_7__/* .describeUnfinishedAdoption */ .n5)(plan),
     explainNeedlessRejoin,
     explainVersionChange,
     explainPossibleAdoption,
@@ -31257,7 +31259,7 @@ const REASONS = [
     explainMatchingHosts,
 ];
 function explainNoSteps(report, plan) {
-    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
+    return [findReason(report, plan), ...(plan.basis ? (0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describePossibleRestarts */ .F5)(plan) : [])].join(' ');
 }
 function findReason(report, plan) {
     for (const reason of REASONS) {
@@ -31270,13 +31272,13 @@ function findReason(report, plan) {
 function describeUnchangedClusters(report, plans) {
     if (plans.length === 0)
         return [];
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
     if (!plans.some((plan) => comparesNothing(report, plan)))
         return [`Nothing to do in ${names}.`];
     return [`No hosts were compared, and there is no edit to plan in ${names}.`, suggestDryRun()];
 }
 function comparesNothing(report, plan) {
-    const isOffline = !report.plan.observed && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
+    const isOffline = !report.plan.observed && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
     if (!isOffline || plan.cluster.isEnabled !== true)
         return false;
     if (plan.base !== null && hasUnreadableBase(plan))
@@ -31286,18 +31288,18 @@ function comparesNothing(report, plan) {
     return report.sameInventory || plan.base === null;
 }
 function suggestDryRun() {
-    const dryRun = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .flagOf */ .iP)('dry-run'));
+    const dryRun = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('apply', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('dry-run'));
     return `To see what an apply would change on the hosts, run ${dryRun}.`;
 }
 function explainSkippedDriftCheck(report, { cluster }) {
-    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
+    if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
         return null;
     return `Not checked: ${describeNotEnabled(cluster)}.`;
 }
 function explainEncryptedEdit(_report, { cluster }) {
     if (!cluster.warnings.some(({ code }) => code === 'encrypted-edit'))
         return null;
-    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
+    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(cluster)}`;
 }
 function explainUnmanagedHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== false)
@@ -31307,23 +31309,23 @@ function explainUnmanagedHosts(report, plan) {
 function explainVersionChange(report, plan) {
     const { cluster } = plan;
     const changes = cluster.versionChanges ?? [];
-    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(hosts.length, 'host')}`);
+    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(plan, changes, (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(versions), report.plan.observed)}`;
+    return `No role changes. ${describeVersionChanges(plan, changes, (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
 function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis, postponesUpgrade }, changes, versions, isObserved) {
-    if (changes.every(({ to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to ?? '') === null))
+    if (changes.every(({ to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
-    if (changes.every(({ from, to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
+    if (changes.every(({ from, to }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
         const others = settings?.upgradesOnApply && !isObserved && !basis
             ? ' It drains and upgrades any node that runs an older release.'
             : '';
         return `The declared k3s version ${isObserved || basis ? 'is older than the one that runs' : 'goes back'} (${versions}), but an apply downgrades no working node.${others}`;
     }
-    if (!isEnabled || changes.some(({ from }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(from ?? '', _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq)))
+    if (!isEnabled || changes.some(({ from }) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(from ?? '', _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
     const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
     if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
@@ -31332,7 +31334,7 @@ function describeVersionChanges({ cluster: { settings, isEnabled }, notes, basis
         return `The upgrade (${versions}) is left to the next apply.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
-    return `The k3s version (${versions}) is left to ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade')}.`;
+    return `The k3s version (${versions}) is left to ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')}.`;
 }
 function explainPossibleAdoption({ merge }, { cluster, mayAdopt, basis }) {
     if (!mayAdopt)
@@ -31355,7 +31357,7 @@ function explainSettingChange(_report, { cluster }) {
 function explainMatchingHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== true)
         return null;
-    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .isHostNote */ .Di)(note) || /^(?:hosts-headscale|settings-outdated)$/.test(note.code));
+    const notes = plan.notes.filter((note) => (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .isHostNote */ .Di)(note) || /^(?:hosts-headscale|settings-outdated)$/.test(note.code));
     const exceptions = new Set(notes.flatMap(({ hosts }) => hosts));
     const isConfirmed = (others) => others?.every((name) => exceptions.has(name)) === true;
     const compared = ['role', 'join URL'];
@@ -31363,10 +31365,10 @@ function explainMatchingHosts(report, plan) {
         compared.push('k3s release');
     if (isConfirmed(plan.unconfirmed?.settings))
         compared.push('the k3s settings that could be compared');
-    const matches = `matches the inventory in ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(compared)}`;
+    const matches = `matches the inventory in ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(compared)}`;
     if (exceptions.size === 0)
         return describeNothingToDo(report, plan, `every host ${matches}`);
-    return describeNothingToDo(report, plan, `every host except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)([...exceptions])} ${matches}`, 'No changes:');
+    return describeNothingToDo(report, plan, `every host except ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)([...exceptions])} ${matches}`, 'No changes:');
 }
 function explainByEdit(report, plan) {
     const { cluster, base, changes } = plan;
@@ -31376,28 +31378,28 @@ function explainByEdit(report, plan) {
         return describeNothingToDo(report, plan, describeSameInventory(report, plan));
     if (hasUnreadableBase(plan) && (base === null || changes.length === 0)) {
         const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
-        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
+        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(cluster)}`;
     }
     if (base === null)
         return describeNothingToDo(report, plan, 'there is no base commit to compare with');
     if (changes.length > 0)
-        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .Sn)(plan)} No steps are needed on the hosts.`;
+        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_7__/* .describePurpose */ .Sn)(plan)} No steps are needed on the hosts.`;
     return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
 }
 function describeSameInventory({ plan: { inventory, head } }, { base }) {
     const unchanged = `${inventory ?? 'the inventory'} and its variable files have not changed`;
     if (base !== head)
         return unchanged;
-    return `${unchanged} since the last commit (use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
+    return `${unchanged} since the last commit (use ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionValue */ .TN)('base-ref', 'HEAD~1')} to plan that commit)`;
 }
 function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
-    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_5__/* .describePossibleRestarts */ .F5)(plan).length > 0)
+    if (plan.basis && (0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describePossibleRestarts */ .F5)(plan).length > 0)
         return 'No role changes.';
     if ((report.unapplied && report.unapplied !== 'unknown') || plan.basis?.record?.lacksPrerequisite)
         return `Otherwise there is nothing to do: ${why}.`;
     if (comparesNothing(report, plan))
-        return `No hosts were compared, and ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
-    return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
+        return `No hosts were compared, and ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(plan.cluster)}`;
+    return plan.cluster.isEnabled ? `${result} ${why}.` : `${result} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeTopology */ .Jo)(plan.cluster)}`;
 }
 function describeNotEnabled({ name }) {
     return `fleet_role_enabled is not true, so fleet-role does not manage ${name}`;
@@ -31465,11 +31467,11 @@ function joinSummary({ previewNotice, despiteRefusals = [], body, closing = [] }
 /* harmony export */   u_: () => (/* binding */ listReplacedVersions)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(72168);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3126);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55538);
-/* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2186);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55538);
+/* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2186);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84957);
 
 
 
@@ -31496,14 +31498,14 @@ const CLAUSES = {
 function describePurpose(plan) {
     const renamed = plan.changes.filter(({ kind }) => kind === 'renamed');
     const renames = renamed.length > 1
-        ? [`${renamed.length} hosts are renamed, to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(renamed.map(({ host }) => host))}.`]
-        : renamed.map(({ cause }) => (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .sentence */ .em)(cause.reason));
+        ? [`${renamed.length} hosts are renamed, to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(renamed.map(({ host }) => host))}.`]
+        : renamed.map(({ cause }) => (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .sentence */ .em)(cause.reason));
     const sentences = new Set(plan.purpose.map((goal) => describeGoal(goal, plan)));
     return [...renames, ...sentences].join(' ') || 'No host changes.';
 }
 function describeGoal(goal, plan) {
     const { name } = plan.cluster;
-    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(goal.hosts);
+    const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(goal.hosts);
     switch (goal.kind) {
         case 'restore-quorum':
             return `Start k3s ${goal.release ? `${goal.release} ` : ''}on ${hosts} to restore the API.`;
@@ -31549,12 +31551,12 @@ function describeAdoption({ isResumed }, { cluster, purpose, changes }) {
         return (`Start managing ${cluster.name}. Inventory edits will change its roles, ` +
             'and guards on every host will prevent removed servers from restarting.');
     }
-    return purpose.some(_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__/* .changesRoles */ .pZ) ? `Adopt ${cluster.name}.` : `Adopt ${cluster.name} with its current roles.`;
+    return purpose.some(_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_3__/* .changesRoles */ .pZ) ? `Adopt ${cluster.name}.` : `Adopt ${cluster.name} with its current roles.`;
 }
 function describeUnfinishedAdoption({ cluster, adoptionAwaits }) {
     if (adoptionAwaits === undefined)
         return null;
-    return `The adoption of ${cluster.name} is unfinished until the guards are active on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(adoptionAwaits)}.`;
+    return `The adoption of ${cluster.name} is unfinished until the guards are active on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(adoptionAwaits)}.`;
 }
 function describeMaintenance(goal, cluster) {
     const { kind, hosts, versions, replacedTarget, request } = goal;
@@ -31562,20 +31564,20 @@ function describeMaintenance(goal, cluster) {
         return replacedTarget ? `Give up the upgrade to k3s ${replacedTarget}.` : `Finish the ${kind} of ${cluster}.`;
     const order = hosts.length > 1 && goal.isOrdered ? ', in that order' : '';
     if (request.allowsUnchanged)
-        return `Run your command for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}${order}.`;
-    let action = `Restart k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}`;
+        return `Run your command for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)}${order}.`;
+    let action = `Restart k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)}`;
     if (kind === 'upgrade')
-        action = `${isDowngrade(goal) ? 'Downgrade' : 'Upgrade'} ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} to k3s ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`;
+        action = `${isDowngrade(goal) ? 'Downgrade' : 'Upgrade'} ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)} to k3s ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions)}`;
     if (kind === 'upgrade' && listReplacedVersions(goal).length === 0 && goal.previousVersions.length > 0)
-        action = `Restart ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} with k3s ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(versions)}`;
+        action = `Restart ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)} with k3s ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions)}`;
     return `${action}${request.usesCommand ? ' with your command' : ''}${order}.`;
 }
 function isDowngrade(goal) {
     const replaced = listReplacedVersions(goal);
-    return replaced.length > 0 && replaced.every((each) => goal.versions.every((version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(version, each)));
+    return replaced.length > 0 && replaced.every((each) => goal.versions.every((version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(version, each)));
 }
 function listReplacedVersions({ previousVersions, versions }) {
-    return previousVersions.filter((each) => versions.some((version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(each, version)));
+    return previousVersions.filter((each) => versions.some((version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .versionsDiffer */ .Oi)(each, version)));
 }
 function addsServers({ kind }) {
     return kind === 'promote' || kind === 'add-server';
@@ -31583,7 +31585,7 @@ function addsServers({ kind }) {
 function inOrderOfSteps({ purpose, steps = [] }) {
     const changing = steps
         .filter((step) => !('restoresApi' in step))
-        .filter((step) => (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .isDisruptive */ .Oy)(step) || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .startsService */ .xv)(step) || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .changesMemberList */ .G_)(step));
+        .filter((step) => (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .isDisruptive */ .Oy)(step) || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .startsService */ .xv)(step) || (0,_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .changesMemberList */ .G_)(step));
     const position = (goal) => {
         const index = changing.findIndex(({ host }) => goal.hosts.includes(host));
         if (index >= 0)
@@ -31595,17 +31597,17 @@ function inOrderOfSteps({ purpose, steps = [] }) {
 function describeHostGoals(plan) {
     const { cluster, purpose } = plan;
     const clauses = inOrderOfSteps(plan).flatMap((goal) => {
-        const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(goal.hosts, addsServers(goal) ? goal.hosts.length : undefined);
+        const hosts = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(goal.hosts, addsServers(goal) ? goal.hosts.length : undefined);
         return goal.kind in CLAUSES ? CLAUSES[goal.kind](hosts, goal) : [];
     });
-    const text = `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .capitalize */ .ZH)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(clauses, clauses.length))}.`;
+    const text = `${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .capitalize */ .ZH)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(clauses, clauses.length))}.`;
     const newServers = new Set(purpose.filter(addsServers).flatMap(({ hosts }) => hosts));
     const assignedByOrder = cluster.hosts
         .filter((host) => newServers.has(host.name) && (0,_core_fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__/* .findRoleVariable */ .aF)(host) === null)
         .map(({ name }) => name);
     if (assignedByOrder.length === 0)
         return text;
-    return `${text} The order of hosts assigns the server role to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(assignedByOrder)}.`;
+    return `${text} The order of hosts assigns the server role to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(assignedByOrder)}.`;
 }
 
 
@@ -33916,20 +33918,20 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony export */   B: () => (/* binding */ isUnprovisionedServer),
 /* harmony export */   U: () => (/* binding */ HostFacts)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(94834);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13950);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50264);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3126);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79098);
-/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55538);
-/* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74145);
-/* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81098);
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19209);
-/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79785);
+/* harmony import */ var _core_operations_step_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79098);
+/* harmony import */ var _core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55538);
+/* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74145);
+/* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81098);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19209);
+/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53208);
 /* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(53412);
-/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85324);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46463);
+/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(85324);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(46463);
 
 
 
@@ -33944,7 +33946,7 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 
 
 
-const stepsByHost = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
+const stepsByHost = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_10__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
 class HostFacts {
     entry;
     host;
@@ -33983,10 +33985,10 @@ class HostFacts {
         return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
     }
     get isDeclaredLost() {
-        return (0,_lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeclaredLost */ .H)(this.#state.desired, this.entry);
+        return (0,_lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_5__/* .isDeclaredLost */ .H)(this.#state.desired, this.entry);
     }
     service(role) {
-        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
+        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_11__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
     }
     isUp(role) {
         const state = this.service(role)?.state;
@@ -34000,13 +34002,13 @@ class HostFacts {
     get isProvisioned() {
         if (this.current?.services.kind === 'unknown')
             return true;
-        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
+        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
     }
     get runsUnderSystemd() {
         const isObserved = this.#state.observed.isLive && this.service('server') !== null && this.isProvisioned;
         if (!isObserved)
             return this.host.runtime === 'native';
-        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
+        return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
     }
     get hasFenceFile() {
         return this.current?.roleFile === 'nobody';
@@ -34026,16 +34028,16 @@ class HostFacts {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(tombstone, null) === false;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_11__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_11__/* .valueOr */ .dd)(tombstone, null) === false;
     }
     get hasServerData() {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(tombstone, null) === true;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_11__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_11__/* .valueOr */ .dd)(tombstone, null) === true;
     }
     get isOnSqlite() {
-        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
+        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_11__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
             return false;
         const { isSqlite, identity } = this.#members;
         if (identity === null)
@@ -34061,7 +34063,7 @@ class HostFacts {
         return lacksRecoveryRecord || servesOldCluster;
     }
     get recovery() {
-        return (0,_observed_host_js__WEBPACK_IMPORTED_MODULE_5__/* .recoveryFilesOf */ .S0)(this.current);
+        return (0,_observed_host_js__WEBPACK_IMPORTED_MODULE_6__/* .recoveryFilesOf */ .S0)(this.current);
     }
     get isMember() {
         return this.member === 'voter' || this.isLearner;
@@ -34100,7 +34102,7 @@ class HostFacts {
     }
     get isApiReady() {
         const server = this.#state.observed.servers.get(this.name);
-        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(server.ready, false);
+        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_11__/* .valueOr */ .dd)(server.ready, false);
     }
     get #servesApi() {
         return this.#members.servesApi(this.name);
@@ -34151,7 +34153,7 @@ class HostFacts {
         return this.needsMemberRemoval || this.needsJoin;
     }
     get needsRejoin() {
-        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
+        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_9__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
             return false;
         const isJoining = this.isUp('server') && this.isLearner;
         return !this.isHealthyVoter && !isJoining;
@@ -34172,16 +34174,16 @@ class HostFacts {
         const role = this.desiredRole;
         if (role === 'nobody' || !this.isUp(role) || this.isTakenOut || this.needsManualRestart)
             return null;
-        return this.leavesRolloutToUpgrade ? null : (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingActivation */ .C)(this.#state, role, this.current);
+        return this.leavesRolloutToUpgrade ? null : (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_8__/* .pendingActivation */ .C)(this.#state, role, this.current);
     }
     get leavesRolloutToUpgrade() {
         const { desired, intent, observed } = this.#state;
-        if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode].run !== 'apply' || !(0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(desired.cluster))
+        if (_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[intent.mode].run !== 'apply' || !(0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(desired.cluster))
             return false;
         const running = this.nodeVersion || (observed.isLive ? '' : (this.entry.before?.k3sVersion?.text ?? ''));
-        return ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_12__/* .isOlderThan */ .UM)(running, this.declaredVersion) &&
+        return ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(running, this.declaredVersion) &&
             this.service(this.host.role)?.guarded !== false &&
-            !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(this.declaredVersion, this.#members.record?.haltedUpgrade) &&
+            !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .isAmong */ .FB)(this.declaredVersion, this.#members.record?.haltedUpgrade) &&
             !this.host.headscale?.isInCluster);
     }
     get reasonForSteps() {
@@ -34191,7 +34193,7 @@ class HostFacts {
             return 'The server rejoins with an empty datastore.';
         if (this.desiredRole === 'nobody')
             return 'The inventory no longer lists the host in this cluster.';
-        return `The inventory declares the host as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .withArticle */ .vJ)(this.desiredRole)}.`;
+        return `The inventory declares the host as ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .withArticle */ .vJ)(this.desiredRole)}.`;
     }
     get drainAction() {
         const { intent } = this.#state;
@@ -34206,7 +34208,7 @@ class HostFacts {
         const isShortOfMemory = this.service('server')?.regradeLevel !== undefined;
         if (isShortOfMemory && this.needsMemberRemoval && !this.isTakenOut)
             action.takesCordon = true;
-        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_2__/* .DRAIN_CHECKS */ .rm.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__/* .ignoresCheck */ .Y)(intent, check));
+        const overrides = _core_operations_step_js__WEBPACK_IMPORTED_MODULE_3__/* .DRAIN_CHECKS */ .rm.filter((check) => (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_13__/* .ignoresCheck */ .Y)(intent, check));
         if (overrides.length > 0)
             action.overrides = overrides;
         return action;
@@ -34230,7 +34232,7 @@ class HostFacts {
         return this.#state.observed.exitLines?.get(this.name) ?? null;
     }
     get wasStarted() {
-        return this.doneSteps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_3__/* .startsService */ .xv);
+        return this.doneSteps.some(_core_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .startsService */ .xv);
     }
     get isDrained() {
         const { drain } = this.#state.intent;
@@ -36976,16 +36978,16 @@ function listMarked(record, mark) {
 /* harmony export */   bD: () => (/* binding */ explainNeedOfRestore),
 /* harmony export */   zF: () => (/* binding */ adviseDowngradeOf)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(94834);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(94834);
 /* harmony import */ var _core_fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2180);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67322);
-/* harmony import */ var _core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32729);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(97711);
-/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38758);
-/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92336);
-/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
+/* harmony import */ var _core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32729);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(97711);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38758);
+/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92336);
+/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
 
 
 
@@ -37004,27 +37006,27 @@ function vpnOf({ members, state }, host) {
     const addresses = members.memberOf(host.host)?.addresses ?? [];
     return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(_core_fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__/* .isMeshAddress */ .eG) };
 }
-const pathContext = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => ({
-    ...(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))),
-    upgradesOnApply: (0,_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .upgradesOnApply */ .$c)(facts),
+const pathContext = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoize */ .B)((facts) => ({
+    ...(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))),
+    upgradesOnApply: (0,_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .upgradesOnApply */ .$c)(facts),
 }));
 function findUpgradeFaults(facts, host) {
     const { nodeVersion, declaredVersion: target } = host;
-    const faults = (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(nodeVersion, target, host.isMember, pathContext(facts));
+    const faults = (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgradePath */ .Au)(nodeVersion, target, host.isMember, pathContext(facts));
     if (host.host.role === 'server')
         return faults;
     if (faults[0]?.kind === 'downgrade')
         return [{ kind: 'downgrade', message: `${nodeVersion} to ${target} is a downgrade.` }];
-    const lead = ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(target) ?? 0) - ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)((0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values())) ?? 0);
+    const lead = ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .minorReleaseOf */ .oG)(target) ?? 0) - ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .minorReleaseOf */ .oG)((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .oldestOf */ .TW)((0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__/* .serverVersions */ .H)(facts).values())) ?? 0);
     return lead <= 1 ? faults.filter(({ kind }) => kind !== 'skipped-minor') : faults;
 }
 function findPeerFaults(facts, { declaredVersion, isMember }) {
-    return [...(isMember ? (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values() : [])]
-        .flatMap((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(version, declaredVersion, true, pathContext(facts)))
+    return [...(isMember ? (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__/* .serverVersions */ .H)(facts).values() : [])]
+        .flatMap((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgradePath */ .Au)(version, declaredVersion, true, pathContext(facts)))
         .filter(({ kind }) => kind !== 'downgrade');
 }
 function explainNeedOfRestore({ nodeVersion, isMember, isOnSqlite }, version) {
-    const [fault] = isMember || isOnSqlite ? (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(nodeVersion, version, isMember) : [];
+    const [fault] = isMember || isOnSqlite ? (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgradePath */ .Au)(nodeVersion, version, isMember) : [];
     return fault?.needsRestore ? fault.message : null;
 }
 function adviseDowngradeOf(hosts) {
@@ -37033,13 +37035,13 @@ function adviseDowngradeOf(hosts) {
     if (example === undefined)
         return null;
     const datastore = server?.isMember ? 'etcd' : 'sqlite';
-    return (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseDowngrade */ .gV)(example.nodeVersion, example.declaredVersion, server ? datastore : null);
+    return (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseDowngrade */ .gV)(example.nodeVersion, example.declaredVersion, server ? datastore : null);
 }
 function findUpgradeIssues(facts, host) {
-    const exposures = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .listExposures */ .v7)(host.host, vpnOf(facts, host));
+    const exposures = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .listExposures */ .v7)(host.host, vpnOf(facts, host));
     const target = host.declaredVersion;
-    const present = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .issuesIn */ .sQ)(host.nodeVersion, exposures).map(({ issue }) => issue);
-    return (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .issuesIn */ .sQ)(target, exposures)
+    const present = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .issuesIn */ .sQ)(host.nodeVersion, exposures).map(({ issue }) => issue);
+    return (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .issuesIn */ .sQ)(target, exposures)
         .filter(({ issue }) => !present.includes(issue))
         .map(({ effect, isInferred, fixedIn }) => ({
         cause: `k3s ${target} ${isInferred ? 'probably ' : ''}${effect}.`,
@@ -37047,17 +37049,17 @@ function findUpgradeIssues(facts, host) {
         isInferred,
     }));
 }
-const memberVersions = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map((host) => host.nodeVersion));
+const memberVersions = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map((host) => host.nodeVersion));
 function describeFix(facts, host, fixedIn) {
     if (fixedIn === null)
-        return `Choose another release: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
-    const fixed = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(host.host, `${fixedIn}+k3s1`);
-    const faults = memberVersions(facts).flatMap((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(version, fixed, true));
+        return `Choose another release: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_5__/* .manualLink */ .RV)(_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
+    const fixed = (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .spellForInventory */ .kL)(host.host, `${fixedIn}+k3s1`);
+    const faults = memberVersions(facts).flatMap((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgradePath */ .Au)(version, fixed, true));
     if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone'))
         return `Declare ${fixed} instead.`;
     if (!host.isMember)
-        return `Upgrade only the servers, with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('upgrade', 'HOST')}, and then declare ${fixed}.${(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseManualUpgrade */ .hO)(pathContext(facts))}`;
-    const advice = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .nodeIpAdvice */ .CE)(pathContext(facts).server) ?? `See ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
+        return `Upgrade only the servers, with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_6__/* .commandFor */ .Fw)('upgrade', 'HOST')}, and then declare ${fixed}.${(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseManualUpgrade */ .hO)(pathContext(facts))}`;
+    const advice = (0,_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeIpAdvice */ .CE)(pathContext(facts).server) ?? `See ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_5__/* .manualLink */ .RV)(_core_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
     return `The servers cannot skip to ${fixed}. ${advice}`;
 }
 
@@ -37071,15 +37073,15 @@ function describeFix(facts, host, fixedIn) {
 /* harmony export */   F: () => (/* binding */ outOfTurnEntry),
 /* harmony export */   H: () => (/* binding */ serverVersions)
 /* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94834);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3126);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79785);
-/* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66619);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94834);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
+/* harmony import */ var _core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66619);
 
 
 
 
-const serverVersions = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)(({ state, members }) => {
+const serverVersions = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_2__/* .memoize */ .B)(({ state, members }) => {
     const servers = state.desired.hosts.filter(({ host, leaving }) => {
         const staysVoter = host.role === 'server' && !leaving && members.stateOf(host) === 'voter';
         return staysVoter || members.servesApi(host.name);
@@ -37089,21 +37091,21 @@ const serverVersions = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* 
 function outOfTurnEntry(facts, named) {
     const { entry, host, node } = named;
     const request = facts.state.intent.maintenance;
-    if (request?.host !== host.name || !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.usesCommand)
+    if (request?.host !== host.name || !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[request.mode].upgrades || request.usesCommand)
         return null;
     const record = facts.members.record?.maintenance;
-    const hasOwnRecord = record && (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_2__/* .isRecordOf */ .v)(record, request);
+    const hasOwnRecord = record && (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isRecordOf */ .v)(record, request);
     if (node === null || hasOwnRecord || named.did('end-maintenance'))
         return null;
     if (named.hasServer || named.current?.roleFile === 'server') {
         const isRepair = named.service('server')?.isCrashLooping || named.did('record-node');
         return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
     }
-    const limit = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .oldestOf */ .TW)(serverVersions(facts).values());
-    const isBehind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(named.nodeVersion, limit) && !named.did('record-node');
+    const limit = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)(serverVersions(facts).values());
+    const isBehind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(named.nodeVersion, limit) && !named.did('record-node');
     const catchesUp = !named.service('agent')?.isCrashLooping && (isBehind || node.beforeRestart?.target === limit);
     let { k3sVersion } = host;
-    if (k3sVersion !== null && catchesUp && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(limit, k3sVersion.text))
+    if (k3sVersion !== null && catchesUp && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(limit, k3sVersion.text))
         k3sVersion = { ...k3sVersion, text: limit };
     return { ...entry, isOutOfTurn: true, host: { ...host, role: 'agent', k3sVersion } };
 }
@@ -37143,12 +37145,12 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
 /* harmony export */ });
 /* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(94834);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
-/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79785);
-/* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8345);
-/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53208);
-/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
+/* harmony import */ var _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79785);
+/* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8345);
+/* harmony import */ var _observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53208);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(22872);
 /* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53412);
 
 
@@ -37162,31 +37164,31 @@ function upgradesOnApply({ state }) {
     return state.desired.cluster.settings?.upgradesOnApply === true;
 }
 function hasUnfinishedUpgrade(facts) {
-    return ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target ?? null) !== null;
+    return ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.target ?? null) !== null;
 }
 function targetVersionOf(host) {
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.declaredVersion)?.text ?? '';
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseK3sVersion */ .$t)(host.declaredVersion)?.text ?? '';
 }
 function runsVersion(host, version = targetVersionOf(host)) {
-    const areExact = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(version) !== null && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.nodeVersion) !== null;
-    return areExact && !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(version, host.nodeVersion);
+    const areExact = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseK3sVersion */ .$t)(version) !== null && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseK3sVersion */ .$t)(host.nodeVersion) !== null;
+    return areExact && !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(version, host.nodeVersion);
 }
 function runsOlderVersion(host) {
-    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(host.nodeVersion, host.declaredVersion);
+    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(host.nodeVersion, host.declaredVersion);
 }
 function runsNewerVersion(host) {
-    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(host.declaredVersion, host.nodeVersion);
+    return !host.entry.leaving && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(host.declaredVersion, host.nodeVersion);
 }
 function findOnlyServer(facts) {
     const [server, ...others] = facts.state.desired.cluster.hosts.filter(({ role }) => role === 'server');
     return others.length === 0 ? facts.host(server?.name ?? '') : undefined;
 }
 function exitsOnOtherRelease({ current }, release) {
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(current?.installedRelease ?? release, release);
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(current?.installedRelease ?? release, release);
 }
 function isLaterPatchDeclared({ current, declaredVersion, isOnSqlite }) {
     const installed = current?.installedRelease ?? '';
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(installed, declaredVersion) && (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(declaredVersion, installed, !isOnSqlite);
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(installed, declaredVersion) && (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(declaredVersion, installed, !isOnSqlite);
 }
 function findManualUpgrade({ hosts }) {
     return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));
@@ -37195,21 +37197,21 @@ function formatTarget(hosts) {
     return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');
 }
 function formatHalted(facts, failed = null, resumed = null) {
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
-    const earlier = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade).filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(each, oldest) && !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(each, failed));
-    return [...earlier, ...(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(failed)].filter((each) => !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(each, resumed)).join(', ') || null;
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
+    const earlier = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade).filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(each, oldest) && !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(each, failed));
+    return [...earlier, ...(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(failed)].filter((each) => !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(each, resumed)).join(', ') || null;
 }
 function hasUpgradeFailed(facts) {
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return false;
-    const isTargetHalted = record.target.split(', ').every((each) => (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(each, facts.members.record?.haltedUpgrade));
+    const isTargetHalted = record.target.split(', ').every((each) => (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(each, facts.members.record?.haltedUpgrade));
     return record.active !== null || isTargetHalted || findFailedNode(facts) !== undefined;
 }
 function isHalted(facts, version) {
-    if ((0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(version, facts.members.record?.haltedUpgrade))
+    if ((0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(version, facts.members.record?.haltedUpgrade))
         return true;
-    return (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
+    return (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
 }
 function runsHaltedRelease(facts, hosts) {
     return hosts.every((host) => isHalted(facts, host.nodeVersion));
@@ -37218,19 +37220,19 @@ function listHaltedHosts(facts) {
     return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.declaredVersion));
 }
 function listTriedReleases(facts, host) {
-    const own = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(host.node?.beforeRestart?.target);
+    const own = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(host.node?.beforeRestart?.target);
     if (findFailedNode(facts) === host)
-        return [...(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target), ...own];
-    const halted = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
-    return [...halted.filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(each, host.nodeVersion)), ...own];
+        return [...(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.target), ...own];
+    const halted = (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
+    return [...halted.filter((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(each, host.nodeVersion)), ...own];
 }
 function findUnstartedRelease(facts, host) {
     if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping)
         return null;
-    if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
+    if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
         return null;
     const installed = listTriedReleases(facts, host).filter((each) => !exitsOnOtherRelease(host, each));
-    return installed.findLast((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(each, host.nodeVersion)) ?? null;
+    return installed.findLast((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(each, host.nodeVersion)) ?? null;
 }
 function isDown({ state }, host) {
     if (host.current === null || host.unknownState !== null)
@@ -37244,31 +37246,31 @@ function isOperatorsUpgrade({ state }) {
     const { maintenance: request, revertsUpgrade } = state.intent;
     if (revertsUpgrade !== undefined)
         return false;
-    return request?.host === null && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
+    return request?.host === null && _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
 }
 const findFailedNode = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)((facts) => {
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return undefined;
     if (record.active !== null)
         return facts.host(record.active.host);
     return record.finished
         .flatMap((name) => facts.host(name) ?? [])
-        .filter((host) => host.current !== null && !host.isTakenOut && !(0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host))
-        .find((host) => !host.isInService || !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(host.nodeVersion, record.target));
+        .filter((host) => host.current !== null && !host.isTakenOut && !(0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host))
+        .find((host) => !host.isInService || !(0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(host.nodeVersion, record.target));
 });
 function findNodeAwaitingWorkloads(facts) {
-    const host = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
-    return host && (host.isInService || (0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host)) ? host : undefined;
+    const host = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.awaitsWorkloads ? findFailedNode(facts) : undefined;
+    return host && (host.isInService || (0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host)) ? host : undefined;
 }
 function continuesOnApply(facts) {
-    const { host, usesCommand } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts) ?? {};
+    const { host, usesCommand } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts) ?? {};
     return host === null && !usesCommand && upgradesOnApply(facts) && findNodeAwaitingWorkloads(facts) !== undefined;
 }
 function listSuspectHosts(facts) {
     const working = facts.hosts.filter((host) => host.isInService);
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(working.filter(runsOlderVersion).map((host) => host.nodeVersion));
-    const isUnfinished = (version) => isHalted(facts, version) || (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(facts)?.target) || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(oldest, version);
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)(working.filter(runsOlderVersion).map((host) => host.nodeVersion));
+    const isUnfinished = (version) => isHalted(facts, version) || (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.target) || (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(oldest, version);
     return working.filter((host) => !host.isCordonedByUs && (runsNewerVersion(host) || isUnfinished(host.nodeVersion)));
 }
 function runsOtherVersion(host) {
@@ -37276,10 +37278,10 @@ function runsOtherVersion(host) {
 }
 function describeTurn(facts, host) {
     const { intent } = facts.state;
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .ownMaintenance */ .wI)(facts);
+    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .ownMaintenance */ .wI)(facts);
     if (record === null && !host?.entry.isOutOfTurn)
         return undefined;
-    const { upgrades } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[intent.mode];
+    const { upgrades } = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[intent.mode];
     const [finished, pending] = [new Set(record?.finished), new Set(upgrades ? (record?.pending ?? [host?.name]) : [])];
     const working = facts.hosts.filter((each) => each.isInService);
     const nodesOf = (hosts) => hosts.flatMap((each) => each.host.nodeName ?? []);
@@ -37287,8 +37289,8 @@ function describeTurn(facts, host) {
         ...new Set(hosts.map((each) => each.nodeVersion)),
     ];
     const isGivenUp = (each) => runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-    const isUpgraded = host && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
-    const target = host ? targetVersionOf(host) : (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .listReleases */ .tH)(record?.target).at(-1);
+    const isUpgraded = host && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
+    const target = host ? targetVersionOf(host) : (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(record?.target).at(-1);
     return {
         finished: nodesOf(facts.hosts.filter(({ name }) => finished.has(name))),
         unrepaired: nodesOf(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
@@ -37314,11 +37316,11 @@ function describeTurn(facts, host) {
 /* harmony export */   tq: () => (/* binding */ hasRecordedBackup),
 /* harmony export */   uu: () => (/* binding */ canGoBackFromNow)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(97711);
-/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22872);
-/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(92336);
-/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22872);
+/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(92336);
+/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
 
 
 
@@ -37335,16 +37337,16 @@ function hasRecordedBackup({ members }, { name }) {
 function mayHoldWayBack(facts, host) {
     const { maintenance, wayBack } = facts.members.record ?? {};
     const versions = facts.hosts.flatMap(({ nodeVersion }) => nodeVersion || []);
-    if (maintenance !== undefined || versions.some((each) => (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, each)))
+    if (maintenance !== undefined || versions.some((each) => (0,_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, each)))
         return true;
     if (wayBack === undefined || !hasRecordedBackup(facts, host))
         return false;
-    return versions.some((each) => !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(each, wayBack.release, true));
+    return versions.some((each) => !(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(each, wayBack.release, true));
 }
 function readEarlierFormat(facts) {
-    const { snapshot = null, active, pending = [] } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts) ?? {};
+    const { snapshot = null, active, pending = [] } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts) ?? {};
     const unfinished = active?.version ?? facts.host(pending[0] ?? '')?.node?.version ?? '';
-    return { release: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)([...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values(), unfinished]), backup: snapshot, savedAt: null };
+    return { release: (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)([...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values(), unfinished]), backup: snapshot, savedAt: null };
 }
 function nextWayBack(facts) {
     const [release, recorded] = [findVerifiedRelease(facts), recordedWayBack(facts)];
@@ -37354,17 +37356,17 @@ function nextWayBack(facts) {
 function canGoBackFromNow(facts) {
     const release = findVerifiedRelease(facts);
     const failed = findFailedServer(facts);
-    const opened = [...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values(), ...(failed ? (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, failed) : [])];
-    return opened.every((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(release, each) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(each, release, !facts.members.isSqlite));
+    const opened = [...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values(), ...(failed ? (0,_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listTriedReleases */ .JG)(facts, failed) : [])];
+    return opened.every((each) => !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(release, each) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(each, release, !facts.members.isSqlite));
 }
 function findVerifiedRelease(facts) {
-    const versions = (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts);
-    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(versions.values());
-    const awaitsFix = (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, oldest) && (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .currentMaintenance */ .hy)(facts)?.pending.some((name) => versions.has(name));
+    const versions = (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts);
+    const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)(versions.values());
+    const awaitsFix = (0,_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, oldest) && (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.pending.some((name) => versions.has(name));
     return awaitsFix || findFailedServer(facts) !== undefined ? recordedWayBack(facts).release : oldest;
 }
 function findFailedServer(facts) {
-    const failed = (0,_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts);
     return failed?.isMember || failed?.isOnSqlite ? failed : undefined;
 }
 
@@ -45748,6 +45750,7 @@ class WorkloadWait {
 
 
 
+
 async function recordBaseline(servers, node, options, turn = step/* NO_TURN */.CS) {
     const { workloads, clock } = options;
     const storedBefore = JSON.stringify(workloads.stored);
@@ -45757,20 +45760,15 @@ async function recordBaseline(servers, node, options, turn = step/* NO_TURN */.C
         compared = await wait.awaitReturn();
     if (!compared.ok)
         return compared;
-    const [annotation, selected] = [ownCountsQuery(node), runnerQuery(options.runnerSelector)];
     const recorded = await (0,api_outage/* despiteOutage */.E1)(options, async () => {
         const snapshot = wait.snapshot ? (0,known/* known */.eO)(wait.snapshot) : await readPods(servers);
-        const results = await servers.run([annotation, selected]);
-        const earlier = annotation.parse(results[0]);
-        if (earlier.kind === 'unknown')
-            return (0,step_result/* failed */.g)(earlier.why);
         if (snapshot.kind === 'unknown')
             return (0,step_result/* failed */.g)(snapshot.why);
-        const runners = (0,known/* valueOr */.dd)(selected.parse(results[1]), []);
+        const runners = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, runnerQuery(options.runnerSelector)), []);
         const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
         const needsSaving = turn.release !== '' && !turn.isDowngrade && JSON.stringify(workloads.stored) !== storedBefore;
         const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : step_result.OK;
-        const counts = maxCounts(earlier.value[0] ?? {}, own);
+        const counts = maxCounts(snapshot.value.nodes.find(({ name }) => name === node)?.ownCounts ?? {}, own);
         return saved.ok && Object.keys(counts).length > 0 ? storeOwnCounts(servers, node, counts) : saved;
     });
     return recorded.ok ? step_result.OK : (0,step_result/* failed */.g)(`Could not record which workloads of ${node} are ready: ${recorded.reason}.`);

@@ -1,3 +1,5 @@
+import { memoizeByValue } from '#core/cache/memoize.js';
+
 /** An exact k3s release. Semantic versioning does not fit, because it ignores the revision after `+`. */
 export interface K3sVersion {
   readonly major: number;
@@ -17,7 +19,7 @@ export const OLDEST_SUPPORTED = '1.30.3';
 const VERSION = /^v?(\d+)\.(\d+)\.(\d+)(?:-rc\.?(\d+))?(?:(?:[+-]|%2B)k3s(\d+))?(?:[+-][\w.+-]+)?$/i;
 
 /** Parses a release (`v1.33.4+k3s1`) or an image tag (`v1.33.4-k3s1`). Null for a channel: `stable` or `v1.33`. */
-export function parseK3sVersion(text: string): K3sVersion | null {
+export const parseK3sVersion = memoizeByValue((text): K3sVersion | null => {
   const match = VERSION.exec(text.trim());
   if (match === null) return null;
   const [, major, minor, patch, candidate, revision] = match;
@@ -29,7 +31,7 @@ export function parseK3sVersion(text: string): K3sVersion | null {
     revision: revision === undefined ? null : Number(revision),
     text: `v${major}.${minor}.${patch}${candidate ? `-rc${candidate}` : ''}${revision ? `+k3s${revision}` : ''}`,
   };
-}
+});
 
 /** Negative if `a` is older. A missing revision matches any revision. */
 export function compareK3sVersions(a: K3sVersion, b: K3sVersion): number {

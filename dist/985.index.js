@@ -44676,13 +44676,17 @@ function createDependencyTest(doubts, { node, nodes, isRemoval }) {
         pod.phase === 'Running' &&
         (waitsForCordon || waitingForLaptop.some(({ namespace }) => namespace === pod.namespace));
 }
-function findLastingShortfalls(baseline, unfinished, snapshot, now) {
-    const ofNodes = snapshot.nodes.flatMap(({ name, ownCounts }) => ownCounts && unfinished.includes(name)
-        ? listExpectations({ ...NO_BASELINE, ready: ownCounts }, {}, name, snapshot)
-        : []);
-    const expected = baseline === NO_BASELINE ? ofNodes : listExpectations(baseline, {}, '', snapshot);
+function findLastingShortfalls(baseline, stalled, snapshot, now) {
+    const ready = snapshot.nodes.find(({ name }) => name === stalled)?.ownCounts ?? {};
+    const awaited = listExpectations({ ...NO_BASELINE, ready }, {}, stalled, snapshot);
+    const expected = [...awaited, ...listExpectations(baseline, {}, '', snapshot)];
     const doubts = expected.filter(isInDoubt).map((each) => [each, (0,known/* known */.eO)(null)]);
-    return findShortfalls(doubts, { ...snapshot, node: '' }).filter(({ isCrashing, failedAt }) => isCrashing || now - failedAt > CRASH_LOOP_SECONDS * 1000);
+    const hasLasted = ({ workload, isCrashing, failedAt }) => {
+        if (awaited.some((each) => each.workload === workload) && Number.isFinite(failedAt))
+            return true;
+        return isCrashing || now - failedAt > CRASH_LOOP_SECONDS * 1000;
+    };
+    return findShortfalls(doubts, { ...snapshot, node: '' }).filter(hasLasted);
 }
 
 // EXTERNAL MODULE: ./lib/core/state/pods/node-changes.js
@@ -45659,12 +45663,12 @@ async function readPods(servers) {
     const { Pod: pods, ReplicaSet: replicaSets, Node: nodes } = lists.value;
     return (0,known/* known */.eO)({ pods, replicaSets, nodes });
 }
-async function observeDamage(servers, upgraded, now) {
+async function observeDamage(servers, stalled, now) {
     const [stored, snapshot] = await Promise.all([readUpgradeBaseline(servers, now), readPods(servers)]);
     if (snapshot.kind === 'unknown')
         return null;
     const baseline = (0,known/* valueOr */.dd)(stored, null);
-    const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, upgraded, snapshot.value, now);
+    const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, stalled, snapshot.value, now);
     return { releases: baseline?.releases ?? null, shortfalls };
 }
 async function resumeBaseline(servers, turn, options) {
@@ -47337,7 +47341,7 @@ function createClusterApi(connect, options) {
         recordBaseline: (through, node, turn) => recordBaseline(serversOf(through), node, stepOptions, turn),
         awaitBaseline: (through, turn) => awaitBaseline(serversOf(through), stepOptions, turn),
         discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null, options.clock()),
-        observeDamage: (through, upgraded) => observeDamage(serversOf(through), upgraded, options.clock()),
+        observeDamage: (through, stalled) => observeDamage(serversOf(through), stalled, options.clock()),
         reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
         lockLoss: lockLoss.signal,
         async acquire(through, resetAt) {
@@ -55198,8 +55202,9 @@ async function findReplacements(assessment, clients, latest) {
 /* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32491);
 
 async function readDamage(facts, { cluster }) {
-    const nodes = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .listSuspectHosts */ .vh)(facts).flatMap(({ host }) => host.nodeName ?? []);
-    return nodes.length > 0 && facts.members.isApiUp ? cluster.observeDamage(facts.members.apiServers, nodes) : null;
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .listSuspectHosts */ .vh)(facts).length === 0 || !facts.members.isApiUp)
+        return null;
+    return cluster.observeDamage(facts.members.apiServers, (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_0__/* .findNodeAwaitingWorkloads */ .SL)(facts)?.host.nodeName ?? '');
 }
 
 

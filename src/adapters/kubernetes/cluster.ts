@@ -70,8 +70,8 @@ export interface ClusterApi {
   awaitBaseline(through: readonly Host[], turn?: Turn): Promise<StepResult>;
   /** Deletes the baseline of an upgrade that has ended. */
   discardBaseline(through: readonly Host[]): Promise<StepResult>;
-  /** Compares the workloads with the baseline of an unfinished upgrade, whose release these nodes have got. */
-  observeDamage(through: readonly Host[], upgraded: readonly string[]): Promise<Damage | null>;
+  /** Compares the workloads with the baseline of an unfinished upgrade, whose wait may have `stalled` at a node. */
+  observeDamage(through: readonly Host[], stalled: string): Promise<Damage | null>;
   reachesKubelet(through: readonly Host[], node: string): Promise<boolean>;
   /** Aborted when another client takes or releases the lock. */
   readonly lockLoss: AbortSignal;
@@ -120,7 +120,7 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
     recordBaseline: (through, node, turn) => recordBaseline(serversOf(through), node, stepOptions, turn),
     awaitBaseline: (through, turn) => awaitBaseline(serversOf(through), stepOptions, turn),
     discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null, options.clock()),
-    observeDamage: (through, upgraded) => observeDamage(serversOf(through), upgraded, options.clock()),
+    observeDamage: (through, stalled) => observeDamage(serversOf(through), stalled, options.clock()),
     reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
     lockLoss: lockLoss.signal,
     async acquire(through, resetAt) {

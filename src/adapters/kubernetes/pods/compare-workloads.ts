@@ -36,16 +36,12 @@ export async function readPods(servers: Servers): Promise<Known<PodSnapshot>> {
   return known({ pods, replicaSets, nodes });
 }
 
-/** Null if the pods cannot be listed. `upgraded` are the nodes that have got the release of an unfinished upgrade. */
-export async function observeDamage(
-  servers: Servers,
-  upgraded: readonly string[],
-  now: number,
-): Promise<Damage | null> {
+/** Null if the pods cannot be listed. `stalled` is the node at which a wait has timed out, or empty. */
+export async function observeDamage(servers: Servers, stalled: string, now: number): Promise<Damage | null> {
   const [stored, snapshot] = await Promise.all([readUpgradeBaseline(servers, now), readPods(servers)]);
   if (snapshot.kind === 'unknown') return null;
   const baseline = valueOr(stored, null);
-  const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, upgraded, snapshot.value, now);
+  const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, stalled, snapshot.value, now);
   return { releases: baseline?.releases ?? null, shortfalls };
 }
 

@@ -164,24 +164,24 @@ function createDependencyTest(doubts: readonly Doubt[], { node, nodes, isRemoval
 
 /**
  * The comparison for a single reading, as by a status. That cannot wait, so only a lasting failure counts, and a slow
- * pull does not. The own counts of the `unfinished` nodes are all that an upgrade by release 19418044 has left.
+ * pull does not. `stalled` is the node at which a run has waited in vain already. Its own counts are also all that an
+ * upgrade by release 19418044 has left.
  */
 export function findLastingShortfalls(
   baseline: Baseline,
-  unfinished: readonly string[],
+  stalled: string,
   snapshot: PodSnapshot,
   now: number,
 ): readonly Shortfall[] {
-  const ofNodes = snapshot.nodes.flatMap(({ name, ownCounts }) =>
-    ownCounts && unfinished.includes(name)
-      ? listExpectations({ ...NO_BASELINE, ready: ownCounts }, {}, name, snapshot)
-      : [],
-  );
-  const expected = baseline === NO_BASELINE ? ofNodes : listExpectations(baseline, {}, '', snapshot);
+  const ready = snapshot.nodes.find(({ name }) => name === stalled)?.ownCounts ?? {};
+  const awaited = listExpectations({ ...NO_BASELINE, ready }, {}, stalled, snapshot);
+  const expected = [...awaited, ...listExpectations(baseline, {}, '', snapshot)];
   const doubts = expected.filter(isInDoubt).map((each): Doubt => [each, known(null)]);
-  return findShortfalls(doubts, { ...snapshot, node: '' }).filter(
-    ({ isCrashing, failedAt }) => isCrashing || now - failedAt > CRASH_LOOP_SECONDS * 1000,
-  );
+  const hasLasted = ({ workload, isCrashing, failedAt }: Shortfall): boolean => {
+    if (awaited.some((each) => each.workload === workload) && Number.isFinite(failedAt)) return true;
+    return isCrashing || now - failedAt > CRASH_LOOP_SECONDS * 1000;
+  };
+  return findShortfalls(doubts, { ...snapshot, node: '' }).filter(hasLasted);
 }
 
 /** The workloads that have failed since an unfinished upgrade began. */

@@ -45433,6 +45433,7 @@ var last_applied_record = __webpack_require__(53208);
 
 
 
+
 const last_applied_record_RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
 const WITHOUT_FORMAT_1_KEYS = { started: null, begun: null, group: null, identity: null };
 function record(servers, isManaged, options, pending = last_applied_record/* NO_PENDING_WORK */.MU) {
@@ -45458,8 +45459,12 @@ async function patchOrCreate(servers, data) {
     await servers.run([(0,kubectl_kubectl/* create */.vt)({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
     return patch(servers, data);
 }
-function patch(servers, data) {
-    return servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(last_applied_record_RECORD, { data }));
+async function patch(servers, data) {
+    if (!data.baseline)
+        return servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(last_applied_record_RECORD, { data }));
+    const args = ['patch', ...last_applied_record_RECORD, '--type=merge', '--patch-file=/dev/stdin'];
+    const [result] = await servers.run([{ args, input: JSON.stringify({ data }) }]);
+    return result === undefined || result.kind === 'ok' ? step_result.OK : (0,step_result/* failed */.g)(result.why);
 }
 function formatPending(pending) {
     return (0,last_applied_record/* isSameWork */.cq)(pending, last_applied_record/* NO_PENDING_WORK */.MU) ? null : JSON.stringify(pending);
@@ -45551,7 +45556,6 @@ function isText(value) {
 
 
 
-
 const EXPIRY_DAYS = 14;
 function ownCountsQuery(node) {
     const fields = {
@@ -45580,11 +45584,8 @@ async function readUpgradeBaseline(servers, now) {
         return (0,known/* known */.eO)(null);
     }
 }
-async function storeUpgradeBaseline(servers, baseline, savedAt) {
-    const data = { baseline: baseline && JSON.stringify({ ...baseline, savedAt }) };
-    const args = ['patch', ...last_applied_record_RECORD, '--type=merge', '--patch-file=/dev/stdin'];
-    const [result] = await servers.run([{ args, input: JSON.stringify({ data }) }]);
-    return result === undefined || result.kind === 'ok' ? step_result.OK : (0,step_result/* failed */.g)(result.why);
+function storeUpgradeBaseline(servers, baseline, savedAt) {
+    return patchOrCreate(servers, { baseline: baseline && JSON.stringify({ ...baseline, savedAt }) });
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/desired-replicas.js

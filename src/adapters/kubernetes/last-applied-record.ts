@@ -3,7 +3,7 @@
 // back. An upgrade also keeps its baseline there (pods/baseline.ts). See docs/development/stored-formats.md.
 
 import { MAINTENANCE_MODES, type MaintenanceRecord, type WayBack } from '#core/operations/restart-record.js';
-import type { StepResult } from '#core/operations/step-result.js';
+import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import { type Known, known, unknown } from '#core/state/observed/known.js';
 import {
   isCommit,
@@ -17,7 +17,7 @@ import type { Servers } from './kubectl/failover.js';
 import { create, mergePatch } from './kubectl/kubectl.js';
 import type { ClusterOptions } from './options.js';
 
-export const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
+const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
 
 /**
  * Part of a merge patch for `data`. It deletes the keys of stored format 1, which would otherwise go stale. That
@@ -64,7 +64,10 @@ export function recordMaintenance(
   return despiteOutage(options, () => patch(servers, data));
 }
 
-async function patchOrCreate(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
+export async function patchOrCreate(
+  servers: Servers,
+  data: Readonly<Record<string, string | null>>,
+): Promise<StepResult> {
   const patched = await patch(servers, data);
   if (patched.ok || !patched.reason.includes('(NotFound)')) return patched;
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
@@ -73,8 +76,12 @@ async function patchOrCreate(servers: Servers, data: Readonly<Record<string, str
   return patch(servers, data);
 }
 
-function patch(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
-  return servers.execute(mergePatch(RECORD, { data }));
+async function patch(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
+  if (!data.baseline) return servers.execute(mergePatch(RECORD, { data }));
+  // Linux limits an argument to 128 KiB, which a baseline can exceed.
+  const args = ['patch', ...RECORD, '--type=merge', '--patch-file=/dev/stdin'];
+  const [result] = await servers.run([{ args, input: JSON.stringify({ data }) }]);
+  return result === undefined || result.kind === 'ok' ? OK : failed(result.why);
 }
 
 function formatPending(pending: PendingWork): string | null {

@@ -30,9 +30,6 @@ export function connect(cluster: Cluster, simulation: Simulation, onLocked: () =
       },
     },
   });
-  // The model keeps the record of the last apply, so this copy has only an upgrade's baseline.
-  const metadata = { name: 'fleet-role', namespace: 'kube-system' };
-  cluster.put('configmaps', cluster.get('configmaps', metadata.name, metadata.namespace) ?? { metadata });
   const factory = vi.mocked(clusterModule.createClusterApi);
   const model = factory(undefined as never, undefined as never);
   const sleep = async (milliseconds: number) => cluster.pass(milliseconds / 1000);

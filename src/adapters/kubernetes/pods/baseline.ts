@@ -2,14 +2,14 @@
 // annotation of its Node, which also marks its turn as unfinished. An upgrade stores the whole baseline in the ConfigMap
 // kube-system/fleet-role.
 
-import { failed, OK, type StepResult } from '#core/operations/step-result.js';
+import type { StepResult } from '#core/operations/step-result.js';
 import { type Known, known } from '#core/state/observed/known.js';
 import type { Counts } from '#core/state/pods/baseline.js';
 import type { UpgradeBaseline } from '#core/state/pods/workload-watch.js';
 import type { Servers } from '../kubectl/failover.js';
 import { type Query, query, runQuery } from '../kubectl/query.js';
 import { annotationField, selectNode } from '../kubectl/table.js';
-import { RECORD } from '../last-applied-record.js';
+import { patchOrCreate } from '../last-applied-record.js';
 import { BASELINE, BEFORE_RESTART, CLEAR_RESTART_ANNOTATIONS, parseBaseline } from '../nodes/annotations.js';
 import { annotateNode } from '../nodes/patch-node.js';
 
@@ -59,14 +59,11 @@ export async function readUpgradeBaseline(servers: Servers, now: number): Promis
   }
 }
 
-/** Null deletes it. The patch goes on standard input, because Linux limits an argument to 128 KiB. */
-export async function storeUpgradeBaseline(
+/** Null deletes it. */
+export function storeUpgradeBaseline(
   servers: Servers,
   baseline: UpgradeBaseline | null,
   savedAt: number,
 ): Promise<StepResult> {
-  const data = { baseline: baseline && JSON.stringify({ ...baseline, savedAt }) };
-  const args = ['patch', ...RECORD, '--type=merge', '--patch-file=/dev/stdin'];
-  const [result] = await servers.run([{ args, input: JSON.stringify({ data }) }]);
-  return result === undefined || result.kind === 'ok' ? OK : failed(result.why);
+  return patchOrCreate(servers, { baseline: baseline && JSON.stringify({ ...baseline, savedAt }) });
 }

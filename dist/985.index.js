@@ -45651,6 +45651,7 @@ async function readDesiredReplicas(servers, workloads) {
 
 
 
+
 const REPLICA_SETS = (0,query/* query */.P)(['replicasets.apps', '--all-namespaces'], { ...NAME_FIELDS, owners: '.metadata.ownerReferences', replicas: '.spec.replicas' }, ({ owners, replicas, ...name }) => ({
     ...name,
     controller: parseController(owners),
@@ -45717,28 +45718,30 @@ class WorkloadWait {
         return { ok: false, reason: `These workloads are less ready than before: ${names}`, shortfalls };
     }
     async awaitReturn(mayEnd = () => false) {
-        const [failures, returned] = [new Map(), new Set()];
-        let checks = 0;
+        const options = this.#options;
+        const [delays, returned] = [new Map(), new Set()];
+        let startedAt;
         const check = async () => {
             const result = await this.check((workload) => returned.has(workload));
             if (this.#shortfalls === null)
                 return result;
-            checks++;
+            const now = (0,running_time/* runningTime */.XX)(options);
+            startedAt ??= now;
             const failing = new Set(this.#shortfalls.map(({ workload }) => workload));
-            for (const workload of failures.keys())
+            for (const workload of delays.keys())
                 if (!failing.has(workload))
                     returned.add(workload);
-            for (const workload of failing)
-                failures.set(workload, (failures.get(workload) ?? 0) + 1);
+            for (const workload of failing.difference(delays))
+                delays.set(workload, (now - startedAt) / 1000);
             return mayEnd() ? step_result.OK : result;
         };
-        const waitOnce = () => (0,poll/* poll */.wt)(this.#options.stepTimeoutSeconds, this.#options, check);
-        const isOnly = (result, test) => !result.ok && result.shortfalls?.every(test) === true;
-        let result = await waitOnce();
-        if (isOnly(result, ({ workload }) => failures.get(workload) !== checks))
-            result = await waitOnce();
-        if (isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
-            for (const { workload, text } of this.#shortfalls ?? [])
+        let result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, check);
+        const shortfalls = (!result.ok && result.shortfalls) || [];
+        const owed = shortfalls.map(({ workload }) => delays.get(workload) ?? 0);
+        if (owed.length > 0 && !owed.includes(0) && (await (0,poll/* poll */.wt)(Math.max(...owed), options, check)).ok)
+            result = step_result.OK;
+        if (!result.ok && shortfalls.length > 0 && shortfalls.every(({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
+            for (const { workload, text } of shortfalls)
                 this.#excused.set(workload, text);
             result = step_result.OK;
         }

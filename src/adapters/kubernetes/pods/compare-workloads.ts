@@ -1,6 +1,7 @@
 // Reads the cluster's pods, and compares them with the baseline (core/state/pods/comparison.ts): once for a status, or
 // again and again while a run waits.
 
+import { runningTime } from '#adapters/os/running-time.js';
 import type { Shortfall } from '#core/operations/shortfall.js';
 import type { Turn } from '#core/operations/step.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
@@ -102,25 +103,27 @@ export class WorkloadWait {
 
   /** Workloads that flap may never all be ready at once, so each has to return only once. `mayEnd` cuts the wait short. */
   async awaitReturn(mayEnd = (): boolean => false): Promise<StepResult> {
-    const [failures, returned] = [new Map<string, number>(), new Set<string>()];
-    let checks = 0;
+    const options = this.#options;
+    // For each workload, the seconds from the first check to the first one that it failed.
+    const [delays, returned] = [new Map<string, number>(), new Set<string>()];
+    let startedAt: number | undefined;
     const check = async (): Promise<StepResult> => {
       const result = await this.check((workload) => returned.has(workload));
       if (this.#shortfalls === null) return result;
-      checks++;
+      const now = runningTime(options);
+      startedAt ??= now;
       const failing = new Set(this.#shortfalls.map(({ workload }) => workload));
-      for (const workload of failures.keys()) if (!failing.has(workload)) returned.add(workload);
-      for (const workload of failing) failures.set(workload, (failures.get(workload) ?? 0) + 1);
+      for (const workload of delays.keys()) if (!failing.has(workload)) returned.add(workload);
+      for (const workload of failing.difference(delays)) delays.set(workload, (now - startedAt) / 1000);
       return mayEnd() ? OK : result;
     };
-    const waitOnce = (): Promise<StepResult> => poll(this.#options.stepTimeoutSeconds, this.#options, check);
-    const isOnly = (result: StepResult, test: (shortfall: Shortfall) => boolean): boolean =>
-      !result.ok && result.shortfalls?.every(test) === true;
-    let result = await waitOnce();
-    // A workload that has failed only while the run waited for another has not had its time yet.
-    if (isOnly(result, ({ workload }) => failures.get(workload) !== checks)) result = await waitOnce();
-    if (isOnly(result, ({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
-      for (const { workload, text } of this.#shortfalls ?? []) this.#excused.set(workload, text);
+    let result = await poll(options.stepTimeoutSeconds, options, check);
+    const shortfalls = (!result.ok && result.shortfalls) || [];
+    // A workload that began to fail while the run waited for another has not had all its time yet.
+    const owed = shortfalls.map(({ workload }) => delays.get(workload) ?? 0);
+    if (owed.length > 0 && !owed.includes(0) && (await poll(Math.max(...owed), options, check)).ok) result = OK;
+    if (!result.ok && shortfalls.length > 0 && shortfalls.every(({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
+      for (const { workload, text } of shortfalls) this.#excused.set(workload, text);
       result = OK;
     }
     return result.ok && this.#excused.size > 0 ? { ok: true, excused: [...this.#excused.values()] } : result;

@@ -231,7 +231,10 @@ if (!real) {
       expectResult(await managed.dispatch({}, upgrading.inputs), 'unchanged');
       expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version: oldVersion, cordoned: false }));
       expect(await readyPods(fleet, 'network')).toBe(4);
-      await fleet.machine('mini-1').run('k3s kubectl delete daemonset network');
+      // The stand-in has no garbage collector, and every later run would answer for the pods that are left.
+      await fleet
+        .machine('mini-1')
+        .run('k3s kubectl delete daemonset network && k3s kubectl delete pods -l app=network');
     },
   );
 }

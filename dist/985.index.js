@@ -45433,7 +45433,6 @@ var last_applied_record = __webpack_require__(53208);
 
 
 
-
 const last_applied_record_RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
 const WITHOUT_FORMAT_1_KEYS = { started: null, begun: null, group: null, identity: null };
 function record(servers, isManaged, options, pending = last_applied_record/* NO_PENDING_WORK */.MU) {
@@ -45459,12 +45458,10 @@ async function patchOrCreate(servers, data) {
     await servers.run([(0,kubectl_kubectl/* create */.vt)({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
     return patch(servers, data);
 }
-async function patch(servers, data) {
+function patch(servers, data) {
     if (!data.baseline)
         return servers.execute((0,kubectl_kubectl/* mergePatch */.bW)(last_applied_record_RECORD, { data }));
-    const args = ['patch', ...last_applied_record_RECORD, '--type=merge', '--patch-file=/dev/stdin'];
-    const [result] = await servers.run([{ args, input: JSON.stringify({ data }) }]);
-    return result === undefined || result.kind === 'ok' ? step_result.OK : (0,step_result/* failed */.g)(result.why);
+    return servers.execute(['patch', ...last_applied_record_RECORD, '--type=merge', '--patch-file=/dev/stdin'], JSON.stringify({ data }));
 }
 function formatPending(pending) {
     return (0,last_applied_record/* isSameWork */.cq)(pending, last_applied_record/* NO_PENDING_WORK */.MU) ? null : JSON.stringify(pending);
@@ -46850,8 +46847,8 @@ class Servers {
             Promise.all(attempts).then(([first]) => resolve(first ?? (0,step_result/* failed */.g)(NO_SERVER)), reject);
         });
     }
-    async execute(args, seconds) {
-        const [result] = await this.run([{ args }], seconds);
+    async execute(args, input = '') {
+        const [result] = await this.run([{ args, input }]);
         return result === undefined || result.kind === 'ok' ? step_result.OK : (0,step_result/* failed */.g)(result.why);
     }
 }

@@ -3,7 +3,7 @@
 // back. An upgrade also keeps its baseline there (pods/baseline.ts). See docs/development/stored-formats.md.
 
 import { MAINTENANCE_MODES, type MaintenanceRecord, type WayBack } from '#core/operations/restart-record.js';
-import { failed, OK, type StepResult } from '#core/operations/step-result.js';
+import type { StepResult } from '#core/operations/step-result.js';
 import { type Known, known, unknown } from '#core/state/observed/known.js';
 import {
   isCommit,
@@ -76,12 +76,10 @@ export async function patchOrCreate(
   return patch(servers, data);
 }
 
-async function patch(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
+function patch(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
   if (!data.baseline) return servers.execute(mergePatch(RECORD, { data }));
   // Linux limits an argument to 128 KiB, which a baseline can exceed.
-  const args = ['patch', ...RECORD, '--type=merge', '--patch-file=/dev/stdin'];
-  const [result] = await servers.run([{ args, input: JSON.stringify({ data }) }]);
-  return result === undefined || result.kind === 'ok' ? OK : failed(result.why);
+  return servers.execute(['patch', ...RECORD, '--type=merge', '--patch-file=/dev/stdin'], JSON.stringify({ data }));
 }
 
 function formatPending(pending: PendingWork): string | null {

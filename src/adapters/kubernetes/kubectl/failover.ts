@@ -46,8 +46,8 @@ export class Servers implements Kubectl {
   }
 
   /** Runs one call and discards its output. */
-  async execute(args: readonly string[], seconds?: number): Promise<StepResult> {
-    const [result] = await this.run([{ args }], seconds);
+  async execute(args: readonly string[], input = ''): Promise<StepResult> {
+    const [result] = await this.run([{ args, input }]);
     return result === undefined || result.kind === 'ok' ? OK : failed(result.why);
   }
 }

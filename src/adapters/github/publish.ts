@@ -158,11 +158,11 @@ export function renderIssue(
 
 /** Publishes an error that ended the run without a report. */
 export async function publishFailure({ cause, fix }: Failure, destinations: Destinations): Promise<void> {
-  const { checkRun, logger, docs } = destinations;
+  const { checkRun, logger, docs, stateRecords: text } = destinations;
   const blocks: readonly Block[] = [{ kind: 'text', lines: [cause, ...(fix === null ? [] : [fix])] }];
   const title = fitTitle(firstSentence(cause));
   const output = { title, summary: toMarkdown(omitTitle(blocks, title), LIMITS.checkRun, docs) };
-  await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
+  await checkRun?.close({ output: text ? { ...output, text } : output, annotations: [], conclusion: 'failure' });
   const outputs = {
     ...EMPTY_OUTPUTS,
     result: 'failed',

@@ -1,5 +1,6 @@
-import { parseK3sVersion } from '#core/fleet/k3s-version.js';
+import { oldestOf, parseK3sVersion } from '#core/fleet/k3s-version.js';
 import { decideOutcomes } from '#core/preflight/evaluate.js';
+import { checkRecord } from '#core/preflight/forecast.js';
 import { checkNodeOperation } from '#core/preflight/restart/node-operations.js';
 import { Scope } from '#core/preflight/scope.js';
 import { checkUpgradeOffline } from '#core/preflight/upgrade/offline.js';
@@ -27,7 +28,12 @@ import { planSteps } from './simulate-run.js';
 
 /** The offline plan of an apply, followed by the upgrade that would end it. */
 export function planApplyAndUpgrade(input: PlanInput, intent: Intent): ClusterPlan {
-  const apply = makePlan(input, intent, null);
+  let apply = makePlan(input, intent, null);
+  if (input.recorded !== undefined && !input.preview && apply.steps.length > 0) {
+    const scope = new Scope(startingState(input, intent, null), apply);
+    const results = [...apply.preflight.results, ...decideOutcomes(scope, checkRecord(scope, input.recorded))];
+    apply = withPreflight(apply, { ran: false, results, waivedFor: scope.hostsAllowedToRepair });
+  }
   return joinPlans(apply, forecastUpgrade(input, intent, null, apply));
 }
 
@@ -47,7 +53,9 @@ export function forecastUpgrade(
   if (!isUpgradeDue(new Facts(state))) return null;
   const plan = makePlan({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
   const scope = new Scope(state, plan);
-  const results = isOffline ? checkUpgradeOffline(scope, input.desired) : checkNodeOperation(scope);
+  const results = isOffline
+    ? [...checkUpgradeOffline(scope, input.desired), ...checkRecord(scope, input.recorded)]
+    : checkNodeOperation(scope);
   return withPreflight(plan, { ran: false, results: decideOutcomes(scope, results) });
 }
 
@@ -72,16 +80,16 @@ function settle(end: ClusterState, input: PlanInput): ClusterState {
 
 /**
  * A Node that was not observed may have no version. Without a state record, it is assumed to run the one of the base
- * commit, and a host that is new to have been installed with the declared one.
+ * commit, and a host that is new to have been installed with the declared one. An edit that lowers the version may take
+ * back one that has never run, so only a record shows a downgrade.
  */
 function assumeVersions({ hosts, members, state }: Facts, { recorded }: PlanInput): Partial<ServerObservation> {
   if (members.nodes === null) return {};
   const nodes = new Map(members.nodes);
   for (const { host, node, entry } of hosts) {
     if (node === null || node.version !== null) continue;
-    const before = state.observed.isLive
-      ? null
-      : parseK3sVersion(recorded?.nodes.get(host.name)?.release ?? entry.before?.k3sVersion?.text ?? '');
+    const declared = oldestOf([entry.before?.k3sVersion?.text ?? '', host.k3sVersion?.text ?? '']);
+    const before = state.observed.isLive ? null : parseK3sVersion(recorded?.nodes.get(host.name)?.release ?? declared);
     nodes.set(assumedNodeName(host), { ...node, version: before?.text ?? host.k3sVersion?.text ?? null });
   }
   return { nodes: known(nodes) };

@@ -48,7 +48,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const isOffline = observed === null;
   const rollout = rolloutScope({ desired, intent });
   const state = startingState(input, intent, observed);
-  const { steps, refused, end } = isOffline ? planOffline(state) : planObserved(state);
+  const { steps, refused, end } = isOffline ? planOffline(state, input) : planObserved(state);
   const scope = new Scope(state, { steps, refusals: refused });
   const { facts } = scope;
 
@@ -109,8 +109,8 @@ function planObserved(state: ClusterState): ReturnType<typeof planSteps> {
   return { ...planned, steps: accepted.steps };
 }
 
-function planOffline(state: ClusterState): ReturnType<typeof planSteps> {
-  const refused = offlineRefusals(state);
+function planOffline(state: ClusterState, { recorded }: PlanInput): ReturnType<typeof planSteps> {
+  const refused = offlineRefusals(state, recorded);
   // Without a base commit or an observation, the current state is unknown.
   const canPlan = state.desired.base !== null && refused.length === 0;
   return canPlan ? planSteps(state) : { steps: [], refused, end: state };

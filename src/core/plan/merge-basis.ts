@@ -5,6 +5,7 @@
 // revert, so its check is green.
 
 import { isOlderThan } from '#core/fleet/k3s-version.js';
+import { mayGoBackInPlace } from '#core/fleet/upgrade/upgrade-path.js';
 import { isBlocked } from '#core/preflight/check.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import { isAmong } from '#core/state/observed/last-applied-record.js';
@@ -24,14 +25,17 @@ export interface Planned {
 interface BranchHistory {
   /** A run may have changed the hosts since the record. */
   readonly isOutdated?: boolean;
-  readonly isAtWork?: boolean;
+  readonly atWork?: string | undefined;
   readonly isBaseValid: boolean;
+  /** The edit changes no inventory file. */
+  readonly sameInventory: boolean;
   readonly offBranch?: OffBranchCommit;
 }
 
 /** @param merge starts from the last applied commit, and `own` from the base of the pull request. */
 export function findBasis(merge: Planned, own: Planned, intent: Intent, history: BranchHistory): MergeBasis {
-  const { isOutdated = false, isAtWork = false, isBaseValid, offBranch } = history;
+  const { isOutdated = false, atWork, isBaseValid, sameInventory, offBranch } = history;
+  const isAtWork = atWork !== undefined;
   const { recorded, ...edit } = own.input;
   const { cluster, impact, parts, refusals, preflight } = merge.plan;
   const planned = new Set([...impact.restarted, ...impact.started]);
@@ -46,9 +50,15 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
   if (recorded === undefined) return { mayRestart, isAtWork };
 
   const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
+  const isForecast =
+    preflight.results.some(({ isRecorded, effect }) => isRecorded && effect === 'blocks') ||
+    refusals.some(({ code }) => code === 'locked' || code === 'swapped');
   // Otherwise the cause lies in the edit, or in an earlier one that has not been applied.
   const isRefused =
-    refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0;
+    isForecast ||
+    (refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0);
+  // A GitOps tool may read the pods' manifests from the same repository, so any other file may end what was forecast.
+  const mayEndCause = isForecast ? sameInventory : !isBlocked(preflight) && mayBeRepair(edit, recorded);
   const awaited = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
   const unreachable = listMarked(recorded, 'unreachable');
   const record = {
@@ -57,13 +67,13 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
     awaitsRemoval: recorded.awaitsRemoval === true,
     isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
     isRefused,
+    isForecast,
     offBranch,
     awaited,
     areUnreachable: awaited.every((name) => unreachable.includes(name)),
     lacksPrerequisite: awaited.length > 0 || (offBranch !== undefined && offBranch.isInMerge !== 'yes'),
     // No manual run can do anything while the inventory is invalid.
-    mayBeRepair:
-      !isBaseValid || offBranch?.isInMerge === 'yes' || (!isBlocked(preflight) && mayBeRepair(edit, recorded)),
+    mayBeRepair: !isBaseValid || offBranch?.isInMerge === 'yes' || mayEndCause,
   };
   return { mayRestart, isAtWork, record };
 }
@@ -100,10 +110,13 @@ function mayBeRepair({ desired, changes }: PlanInput, record: StateRecord): bool
   if (repairsHost || (keepsRolesAndVersions && listMarked(record, 'blocked').length > 0)) return true;
   const runs = (version: string): boolean =>
     [...record.nodes.values()].some(({ release }) => isAmong(version, release));
+  const hasEtcd = desired.cluster.datastore === 'etcd';
   return versionChanges.some(({ from, to }) => {
     if (from === null || to === null) return false;
-    if (isOlderThan(to, from)) return runs(to) || !isAmong(to, record.halted);
     // This takes back a revert that the servers' datastores could not follow.
-    return runs(to);
+    if (!isOlderThan(to, from)) return runs(to);
+    // No run takes the servers back from a minor release, and after a finished upgrade there is nothing else to repair.
+    const isFinal = record.maintenance === undefined && stoppedAt.length === 0 && !mayGoBackInPlace(from, to, hasEtcd);
+    return !isFinal && (runs(to) || !isAmong(to, record.halted));
   });
 }

@@ -102,6 +102,8 @@ interface RecordBasis {
   readonly isCatchingUp: boolean;
   /** The recorded state is why the plan is refused. */
   readonly isRefused: boolean;
+  /** The cause is one that only the forecast of a run shows, such as a pod. An apply would meet it too. */
+  readonly isForecast: boolean;
   readonly offBranch: OffBranchCommit | undefined;
   /** The hosts that were unreachable or blocked, and without which the merge is refused. */
   readonly awaited: readonly string[];

@@ -1,6 +1,8 @@
 import type { Diagnostic } from '#core/messages/diagnostic.js';
+import { bareOption } from '#core/messages/option-names.js';
 import type { FleetRoleCommand, RemedyAction } from '#core/operations/remedy.js';
 import { RESTART_CHECKS, type RestartCheck } from '#core/state/restart/overridable-checks.js';
+import { splitSentences } from '#core/text/sentences.js';
 
 /**
  * Every preflight check, in report order. A `blocking` check stops the apply if it fails or its result is unknown. An
@@ -63,6 +65,8 @@ export interface CheckResult extends Pick<Diagnostic<CheckCode>, 'code' | 'hosts
   readonly isAboutLeftovers?: true;
   /** Set if the host must not start in its new role or with its new release, even as a repair. */
   readonly bindsRepair?: true;
+  /** Set if an offline plan has it from a mark of the state record. */
+  readonly isRecorded?: true;
   /** For a pass: slow work that precedes the first step, as a sentence. */
   readonly notice?: string;
 }
@@ -95,6 +99,13 @@ export function createResultBuilder(
   code: CheckCode,
 ): (status: CheckStatus, hosts: readonly string[], evidence: string, fix?: string) => CheckResult {
   return (status, hosts, evidence, fix) => ({ code, status, hosts, evidence, fix: fix ?? null });
+}
+
+/** A fix offers its override in a sentence of its own. */
+export function omitOverride(fix: string): string {
+  return splitSentences(fix)
+    .filter((sentence) => !sentence.includes(bareOption('ignore-preflight')))
+    .join(' ');
 }
 
 /** Combines the results that have the same evidence into one, which names all of their hosts. */

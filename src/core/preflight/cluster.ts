@@ -95,7 +95,11 @@ export function checkUpgradeController(scope: Scope, { upgrades }: ClusterEviden
   // An upgrade never finishes on a lost machine.
   const lost = scope.changing.filter(({ current }) => current === null).map(({ host }) => host.nodeName);
   const running = upgrades.value.filter(({ applying }) => applying.some((node) => !lost.includes(node)));
-  if (running.length === 0) return [checkIdlePlans(scope, upgrades.value)];
+  if (running.length === 0) {
+    const { mode, maintenance } = scope.facts.state.intent;
+    const idle = COMMANDS[mode].upgrades ? checkPlansForK3s(upgrades.value, maintenance?.followsApply) : [];
+    return idle.length > 0 ? idle : [result('pass', [], 'system-upgrade-controller is not upgrading a running node.')];
+  }
   return running.map(({ name, applying }) =>
     result(
       'failure',
@@ -107,15 +111,13 @@ export function checkUpgradeController(scope: Scope, { upgrades }: ClusterEviden
 }
 
 /** A bot may raise the Plan's version in the same commit, so the Plan is idle only until a GitOps tool delivers that. */
-function checkIdlePlans({ facts }: Scope, plans: readonly UpgradePlan[]): CheckResult {
+export function checkPlansForK3s(plans: readonly UpgradePlan[], followsApply = false): readonly CheckResult[] {
   const result = createResultBuilder('upgrade-running');
-  const { mode, maintenance } = facts.state.intent;
   // Other Plans upgrade the operating system. The name of a registry or a namespace says nothing about the image.
   const names = namesOf(plans.filter(({ image }) => /k3s[^/]*$/.test(image)));
-  if (names.length === 0 || !COMMANDS[mode].upgrades)
-    return result('pass', [], 'system-upgrade-controller is not upgrading a running node.');
+  if (names.length === 0) return [];
   const evidence = `system-upgrade-controller has a Plan for k3s (${names.join(', ')}), so it could restart one server while fleet-role restarts another.`;
-  return maintenance?.followsApply
-    ? result('failure', [], evidence, `Delete its Plans for k3s, or set ${UPGRADE}: false to leave upgrades to it.`)
-    : result('warning', [], evidence, 'Make sure that no Plan gets a new version until this upgrade has finished.');
+  return followsApply
+    ? [result('failure', [], evidence, `Delete its Plans for k3s, or set ${UPGRADE}: false to leave upgrades to it.`)]
+    : [result('warning', [], evidence, 'Make sure that no Plan gets a new version until this upgrade has finished.')];
 }

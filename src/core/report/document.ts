@@ -10,7 +10,7 @@ import { lacksReview } from './commands/apply.js';
 import { driftHeadlineBlocks, findWorstCluster } from './commands/drift.js';
 import { describeHostRole, explanationBlocks } from './commands/explain.js';
 import { purgedPathBlocks } from './commands/purge-keys.js';
-import { statusBlocks, statusTitle } from './commands/status.js';
+import { forecastBlocks, statusBlocks, statusTitle } from './commands/status.js';
 import { withLegend } from './formats/legend.js';
 import { groupFindings } from './group-findings.js';
 import type { RunReport } from './run-report.js';
@@ -94,7 +94,8 @@ export function buildClusterSections(
 }
 
 function buildContent(report: RunReport): readonly Block[] {
-  if (report.status !== undefined) return statusBlocks(report.status, true, report.mayRestart);
+  if (report.status !== undefined)
+    return [...statusBlocks(report.status, true, report.mayRestart), ...forecastBlocks(report)];
   if (report.explanation !== null) return explanationBlocks(report.explanation);
   const interruption = isInterrupted(report) ? describeInterruption(report) : undefined;
   const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};

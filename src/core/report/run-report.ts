@@ -3,6 +3,7 @@ import type { MovedBase, TestMerge } from '#core/fleet/diff/moved-base.js';
 import type { Explanation } from '#core/fleet/explain.js';
 import type { Diagnostic } from '#core/messages/diagnostic.js';
 import type { ClusterPlan, Plan } from '#core/plan/plan.js';
+import type { FailedCheck } from '#core/state/observed/forecast.js';
 import type { FleetStatus } from '#core/status/status-json.js';
 import type { Legend } from './formats/legend.js';
 
@@ -50,6 +51,8 @@ export interface RunReport {
   readonly status?: FleetStatus;
   /** In status mode, by cluster name: the nodes that an apply may restart. */
   readonly mayRestart?: ReadonlyMap<string, readonly string[]>;
+  /** In status mode: the forecasts of all clusters. */
+  readonly failedChecks?: readonly FailedCheck[];
   /** Explains the placeholders of confidential values. It is set once those values have been replaced. */
   readonly legend?: Legend;
 }

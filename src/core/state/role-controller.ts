@@ -1,8 +1,10 @@
-// What reports say about the role controller of exadev.github_runner, where it stands in the way of a run.
+// Where the role controller of exadev.github_runner stands in the way of a run, and what reports say about that.
 
+import type { Role } from '#core/fleet/fleet.js';
 import { PLATFORM_NAMESPACE, ROLE_CONTROLLER } from '#core/fleet/tools/collection.js';
 import { manualLink } from '#core/messages/manual.js';
 import { quoteWords } from '#core/text/quoting.js';
+import type { HostFacts } from './host-facts.js';
 
 export const THE_ROLE_CONTROLLER = 'the role controller of exadev.github_runner';
 
@@ -17,4 +19,12 @@ export function describeSwap(isStalled: boolean): string {
     ? `The controller is not running, and finishes or undoes the swap once it runs again. To see why, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
     : `Let the controller finish or undo it. To see what it waits for, run ${kubectl('exec', `deployment/${name}`, '--', program, 'status')}.`;
   return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next} If the swap cannot end, see ${manualLink('docs/reference/collection.md#give-up-a-swap')}.`;
+}
+
+/** The role that an eligible host runs although neither the inventory nor fleet-role assigned it; otherwise null. */
+export function swappedRole({ host, entry, current, desiredRole, runningRole }: HostFacts): Role | null {
+  if (host.eligible !== true || current === null || runningRole === desiredRole) return null;
+  const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
+  const wasAssignedByOthers = current.roleFile === runningRole && current.appliedRole !== runningRole;
+  return isUnedited && wasAssignedByOthers ? runningRole : null;
 }

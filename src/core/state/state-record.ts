@@ -8,7 +8,9 @@ import type { MaintenanceRecord, WayBack } from '#core/operations/restart-record
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { storedWork } from './lost-hosts/deferred-work.js';
+import type { FutureChange } from './observed/forecast.js';
 import { hasAgentToken } from './purge-keys.js';
+import { swappedRole } from './role-controller.js';
 import { findNodeAwaitingWorkloads, isDown, listTriedReleases } from './upgrade/progress.js';
 import { hasRecordedBackup } from './upgrade/way-back.js';
 
@@ -25,6 +27,8 @@ export interface StateRecord {
   /** The path of the backup is left out, because it may come from an encrypted variable. */
   readonly wayBack?: Omit<WayBack, 'backup'> | undefined;
   readonly hasAgentToken?: boolean | undefined;
+  /** The role controller has not finished a swap, so the cluster is locked. */
+  readonly isSwapping?: boolean | undefined;
   /** By inventory name. */
   readonly nodes: ReadonlyMap<string, NodeRecord>;
 }
@@ -39,7 +43,7 @@ export interface NodeRecord {
 }
 
 /** docs/development/stored-formats.md says what each means. */
-export type NodeMark = keyof ReturnType<typeof testMarks>;
+export type NodeMark = keyof ReturnType<typeof testMarks> | `${FutureChange}:${string}`;
 
 /** A state record as a plan reads it. Both times are in milliseconds since 1970. */
 export interface RecordedState extends StateRecord {
@@ -66,14 +70,19 @@ export function recordState(facts: Facts, hasBlocker: (host: HostFacts) => boole
     },
     wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
     hasAgentToken: hasAgentToken(facts),
+    isSwapping: facts.state.observed.forecast?.isSwapping || undefined,
     nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host, hasBlocker(host))])),
   };
 }
 
 function recordNode(facts: Facts, host: HostFacts, hasBlocker: boolean): NodeRecord {
-  const marks = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) =>
+  const states = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) =>
     applies ? (mark as NodeMark) : [],
   );
+  const failures = (facts.state.observed.forecast?.failedChecks ?? [])
+    .filter(({ hosts }) => hosts.length === 0 || hosts.includes(host.name))
+    .map(({ change, code }): NodeMark => `${change}:${code}`);
+  const marks = [...states, ...new Set(failures)];
   const installed = host.current?.installedRelease;
   return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, installed, marks };
 }
@@ -101,6 +110,7 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
     blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
     unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
     backup: hasRecordedBackup(facts, host),
+    swapped: facts.isAdopted && swappedRole(host) !== null,
   };
 }
 

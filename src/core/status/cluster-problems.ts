@@ -1,6 +1,7 @@
 // The problems of a status that concern the cluster as a whole. The checks are independent of each other, and their
 // order is that of the report.
 
+import { findBlockedRestarts, isHeldBack, withoutRestart } from '#core/diagnosis/cluster/blocked-restarts.js';
 import { findOwnPod } from '#core/diagnosis/cluster/own-pod.js';
 import { findOutdatedSettings } from '#core/diagnosis/cluster/settings.js';
 import { findAgentsAhead, findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
@@ -36,7 +37,7 @@ export function findClusterProblems(
   readings: ClusterReadings,
   evidence: StatusEvidence,
 ): readonly Fault[] {
-  return [
+  const problems = [
     ...checkAvailability(facts, readings, evidence),
     ...checkLock(facts, readings, evidence),
     ...checkDatabase(facts, readings),
@@ -51,6 +52,11 @@ export function findClusterProblems(
     ...checkVersions(facts, evidence),
     ...checkSettings(facts),
   ];
+  const blocked = findBlockedRestarts(facts, problems);
+  const warnings = blocked.map((found) => warning('preflight', found.hosts, findingToAdvice(found).text));
+  const reduce = (problem: Fault): Fault =>
+    isHeldBack(facts, problem, blocked) ? { ...problem, advice: withoutRestart(problem.advice) } : problem;
+  return [...warnings, ...problems.map(reduce)];
 }
 
 function checkLock({ members }: Facts, readings: ClusterReadings, { lock, now }: StatusEvidence): readonly Fault[] {

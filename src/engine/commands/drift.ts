@@ -65,14 +65,14 @@ async function assessBetweenApplies(
   // A swap that has stalled in its first steps causes no drift, but it blocks every apply.
   const maySwap = input.desired.cluster.hosts.some(takesPartInController);
   if (!needsConfirming && !(maySwap && (await readLock(first))?.isSwap)) return first;
-  return io.during(phase, () =>
-    confirmDrift(first, {
-      observe,
-      readLock,
-      sleep: clients.sleep,
-      signal: io.signal,
-      lockTimeoutSeconds: settings.lockTimeout,
-      onWait: (text) => io.wait?.(text, settings.lockTimeout),
-    }),
-  );
+  const { sleep, signal } = clients;
+  const onWait = (text: string): void => io.wait?.(text, settings.lockTimeout);
+  const options = { observe, readLock, sleep, signal, onWait, lockTimeoutSeconds: settings.lockTimeout };
+  try {
+    return await io.during(phase, () => confirmDrift(first, options));
+  } catch (error) {
+    // The state record has to show a swap that has ended this check.
+    if (maySwap) await io.completeRecord?.(clients);
+    throw error;
+  }
 }

@@ -10,6 +10,7 @@
 import { aborted } from 'node:util';
 import { UserError } from '#core/messages/errors.js';
 import type { RunReport } from '#core/report/run-report.js';
+import type { FailedCheck } from '#core/state/observed/forecast.js';
 import type { ClusterStatus } from '#core/status/status-json.js';
 import type { Assessment } from '#engine/reconcile/assess/assess.js';
 import type { Clients } from '#engine/reconcile/clients.js';
@@ -25,6 +26,7 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
     const observedAt = new Date(clients.clock()).toISOString();
     const clusters: ClusterStatus[] = [];
     const mayRestart = new Map<string, readonly string[]>();
+    const failedChecks: FailedCheck[] = [];
     for (const input of inputs) {
       const assess = async (probingClients: Clients): Promise<Assessment> => {
         const assessment = await access.assess(input, probingClients);
@@ -36,6 +38,7 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
       const health = await io.during(phase, () => unlessCancelled(reading, io.signal));
       clusters.push(health.status);
       mayRestart.set(health.status.name, health.mayRestart);
+      failedChecks.push(...health.failedChecks);
     }
     const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
     const { inventory, commit: head } = fleets.head;
@@ -43,6 +46,7 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
       ...createReport(context, []),
       isFinished: true,
       mayRestart,
+      failedChecks,
       status: { version: 1, healthy, observedAt, inventory, head, clusters },
     };
   });

@@ -16,6 +16,9 @@ import type { Connection } from '../ssh/connection.js';
 
 const MAX_LINES = 5;
 
+/** k3s compares the members' names and peer URLs with its own, and tries again for ever if none matches. */
+export const NO_MEMBERSHIP = /this server is not a member of the etcd cluster/;
+
 /** The kinds of lines that may hold the cause, with the likeliest first. A line has the first kind that matches. */
 const KINDS: readonly RegExp[] = [
   // A guard has kept k3s from starting, or k3s has exited. Current releases log most exits as a shutdown request at the
@@ -23,6 +26,7 @@ const KINDS: readonly RegExp[] = [
   /fleet-role: |Shutdown request received: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
   // A container's entrypoint, ours or the collection's, has refused to start k3s.
   /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
+  NO_MEMBERSHIP,
   // Every server that starts answers its own agent with the error "runtime core not ready", which explains nothing.
   /(?:level=error|^ERRO)(?!.*runtime core not ready)/,
   // k3s tries something again and again.

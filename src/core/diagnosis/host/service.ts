@@ -11,11 +11,16 @@ import { suggestFailedUpgrade } from '../outage/lost-quorum.js';
 
 const mayRejoin = (host: HostFacts): boolean => host.isMember && !host.isHealthyVoter;
 
+export const describeStaleMember = ({ name }: HostFacts): string =>
+  `k3s logs that ${name} is no longer an etcd member, as happens when its address changes.`;
+
 /**
  * A finding whose fix is to read the log. Some errors of a server, such as a damaged database, cannot be fixed, so the
  * fallback is a rejoin, which gives it a new datastore.
  */
 function referToLog(host: HostFacts, cause: string, text: string): Finding {
+  if (host.hasStaleMember)
+    return finding(`${cause} ${describeStaleMember(host)}`, 'To replace its member, run:', rejoin(host.name));
   const fix = advise(text, readLog(host));
   return { cause, fix: mayRejoin(host) ? withFallback(fix, rejoin(host.name)) : fix };
 }

@@ -8,6 +8,7 @@ import type { Facts } from '#core/state/facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { formatList, listOf, namesOf } from '#core/text/lists.js';
 import { firstSentence } from '#core/text/sentences.js';
+import { findBlockedRestarts, isHeldBack, withoutRestart } from '../cluster/blocked-restarts.js';
 import { listHostsWithoutLogin } from '../cluster/no-login.js';
 import { findOutdatedSettings } from '../cluster/settings.js';
 import { findAgentsAhead, findVersionDifferences } from '../cluster/versions.js';
@@ -68,6 +69,14 @@ export function withSituation(
     refusals: refusals.map((refusal) => deferToSituation(refusal, situation)),
     notes: [situationNote, ...otherNotes.map((note) => deferToSituation(note, situation))],
   };
+}
+
+/** Puts what would refuse a waiting or automatic restart ahead of the notes, which then do not advise that restart. */
+export function withBlockedRestarts(facts: Facts, notes: readonly Note[]): readonly Note[] {
+  const blocked = findBlockedRestarts(facts, notes);
+  const reduce = (note: Note): Note =>
+    isHeldBack(facts, note, blocked) ? { ...note, ...inlineCommands(withoutRestart(noticeAsAdvice(note))) } : note;
+  return [...blocked.map((each): Note => findingToNotice('preflight', each)), ...notes.map(reduce)];
 }
 
 /** An apply ends with its rollout, so an apply that has not finished also explains these notes. */
@@ -137,6 +146,7 @@ function describePendingWork(facts: Facts, notes: readonly Note[]): readonly str
 
 /** Work that the operator may have postponed on purpose. */
 const PENDING: Readonly<Partial<Record<NoteCode, string>>> = {
+  preflight: 'The next restart or upgrade would be refused',
   'version-differs': 'k3s is not at the declared version',
   'settings-outdated': 'A declared k3s setting is not in effect',
   'restart-pending': 'A rollout is pending',

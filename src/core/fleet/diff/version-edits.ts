@@ -42,7 +42,8 @@ function upgradePathWarnings(
   change: VersionChange,
 ): readonly Warning[] {
   const { from, to, hosts } = change;
-  if (from === null || to === null) return [];
+  // fleet-role can neither upgrade nor downgrade a release that is too old, which another warning says.
+  if (from === null || to === null || (isOlderThan(to, from) && isOlderThan(from, OLDEST_SUPPORTED))) return [];
   const { file, line } = pairs[0]?.host.k3sVersion ?? NO_LOCATION;
   const context = {
     ...exposuresByRole(kept.map(({ host }) => host)),

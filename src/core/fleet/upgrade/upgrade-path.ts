@@ -60,7 +60,16 @@ const ETCD_BOUNDARIES: readonly EtcdBoundary[] = [
 type Exposures = Readonly<Record<Role, readonly Exposure[]>>;
 
 /** What the advice on a path depends on. */
-export type PathContext = Exposures & { readonly upgradesOnApply?: boolean | undefined };
+export interface PathContext extends Exposures {
+  readonly upgradesOnApply?: boolean | undefined;
+  /** The oldest server. One version is declared for all nodes, so it has to suit that one. */
+  readonly start?: Start | undefined;
+}
+
+interface Start {
+  readonly version: string;
+  readonly hasEtcd: boolean;
+}
 
 /** `vpnOf` tells how a host was observed to use `vpn-auth`. By default, only the inventory is used. */
 export function exposuresByRole(hosts: readonly Host[], vpnOf: (host: Host) => Vpn = () => undefined): Exposures {
@@ -90,21 +99,38 @@ export function checkUpgradePath(
     return [{ kind: 'downgrade', message, needsRestore: true }];
   }
   const faults: UpgradeFault[] = [];
+  const advice = (): string => adviseNextRelease(context.start ?? { version: from, hasEtcd }, to, context);
   if (toMinor > fromMinor + 1) {
-    const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. Upgrade to v1.${fromMinor + 1} first.`;
+    const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. ${advice()}`;
     faults.push({ kind: 'skipped-minor', message });
   }
-  const [start, end] = [parseK3sVersion(from), parseK3sVersion(to) ?? parseK3sVersion(`${to}.0`)];
-  if (!hasEtcd || start === null || end === null) return faults;
-  for (const boundary of ETCD_BOUNDARIES) {
-    const crossesBoundary = isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since);
-    if (!crossesBoundary) continue;
-    const stone = findMissedSteppingStone(start, boundary);
-    if (stone === null) continue;
-    const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, context)}`;
+  for (const { etcd, requires, risk } of hasEtcd ? listMissedSteppingStones(from, to) : []) {
+    const message = `${from} to ${to} reaches etcd ${etcd} without passing through etcd ${requires}, so ${risk}. ${advice()}`;
     faults.push({ kind: 'etcd-stepping-stone', message });
   }
   return faults;
+}
+
+/** Several rules may forbid a path, and each has a release of its own in mind. Only the first can be installed next. */
+function adviseNextRelease({ version, hasEtcd }: Start, to: string, context: PathContext): string {
+  const stone = hasEtcd ? listMissedSteppingStones(version, to)[0]?.stone : undefined;
+  const minor = minorReleaseOf(version) ?? 0;
+  if (stone !== undefined && stone.minor <= minor + 1) return adviseSteppingStone(stone.text, context);
+  return `Upgrade to v1.${minor + 1} first.`;
+}
+
+/** The boundaries that the path crosses too early, oldest first. */
+function listMissedSteppingStones(
+  from: string,
+  to: string,
+): readonly (EtcdBoundary & { readonly stone: K3sVersion })[] {
+  const [start, end] = [parseK3sVersion(from), parseK3sVersion(to) ?? parseK3sVersion(`${to}.0`)];
+  if (start === null || end === null) return [];
+  return ETCD_BOUNDARIES.flatMap((boundary) => {
+    const crossesBoundary = isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since);
+    const stone = crossesBoundary ? findMissedSteppingStone(start, boundary) : null;
+    return stone === null ? [] : { ...boundary, stone };
+  });
 }
 
 /** A datastore that a newer minor release of Kubernetes or etcd has used may be unreadable for the older one. */

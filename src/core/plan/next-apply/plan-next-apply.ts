@@ -6,6 +6,8 @@ import { advise, inlineCommands, withCause } from '#core/operations/advice.js';
 import { findCausingRefusal, noticeAsAdvice, type Refusal } from '#core/operations/refusal.js';
 import type { Action, Step } from '#core/operations/step.js';
 import { checkMembership } from '#core/preflight/cluster.js';
+import { decideOutcomes } from '#core/preflight/evaluate.js';
+import { checkForecast } from '#core/preflight/forecast.js';
 import { Scope } from '#core/preflight/scope.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
@@ -18,6 +20,7 @@ import type { PlanInput } from '../inputs/plan-inputs.js';
 import { unguardedServers } from '../plan.js';
 import { checkRecoveries } from '../recovery/unfinished.js';
 import { clusterBlockers } from '../rules/blockers.js';
+import { preflightRefusals } from '../rules/preflight.js';
 import { planSteps, type SimulatedRun } from '../simulate-run.js';
 import {
   explainInProgress,
@@ -78,15 +81,16 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly simula
   const simulated = planSteps(state);
   const { steps, refused } = simulated;
   const whole = new Scope(state, { steps, refusals: refused });
-  // If a membership change cannot be completed, an apply does not begin it, and makes only its repairs.
-  const isBlocked = checkMembership(whole).some(({ status }) => status === 'failure');
+  // If a check fails, or a membership change cannot be completed, an apply makes only its repairs.
+  const failures = preflightRefusals({ ran: false, results: decideOutcomes(whole, checkForecast(whole)) });
+  const isBlocked = failures.length > 0 || checkMembership(whole).some(({ status }) => status === 'failure');
   const repaired = whole.hostsAllowedToRepair;
   const taken = steps.filter(({ host }) => !isBlocked || repaired.includes(host));
   // The fix of a refusal that follows steps on its host is safe only after them. For example, k3s may be installed on a
   // server only once the apply has fenced it.
   const changedHosts = new Set(taken.filter(({ action }) => !SETTING_UPDATES.includes(action)).map(({ host }) => host));
   const refusals = refused.filter(({ causedBy, hosts }) => !changedHosts.has(causedBy ?? hosts[0] ?? ''));
-  return { scope: new Scope(state, { steps: taken, refusals }), simulated };
+  return { scope: new Scope(state, { steps: taken, refusals: [...refusals, ...failures] }), simulated };
 }
 
 /**

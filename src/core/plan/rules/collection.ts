@@ -6,6 +6,7 @@ import type { Refusal } from '#core/operations/refusal.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isGivenUp } from '#core/state/lost-hosts/absence.js';
+import { swappedRole } from '#core/state/role-controller.js';
 import { rejoinTarget } from '#core/state/run-kind.js';
 
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
@@ -103,12 +104,4 @@ function withOtherRunningRole({
   runningRole: role,
 }: HostFacts): readonly { host: Host; role: Role }[] {
   return role === null || role === desiredRole || entry.leaving ? [] : [{ host, role }];
-}
-
-/** The role that an eligible host runs although neither the inventory nor fleet-role assigned it; otherwise null. */
-function swappedRole({ host, entry, current, desiredRole, runningRole }: HostFacts): Role | null {
-  if (host.eligible !== true || current === null || runningRole === desiredRole) return null;
-  const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
-  const wasAssignedByOthers = current.roleFile === runningRole && current.appliedRole !== runningRole;
-  return isUnedited && wasAssignedByOthers ? runningRole : null;
 }

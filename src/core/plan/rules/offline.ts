@@ -1,16 +1,34 @@
 import { keepsNodeName } from '#core/fleet/diff/host-pairs.js';
 import { addsLostHost } from '#core/fleet/diff/lost-hosts.js';
 import { manualLink } from '#core/messages/manual.js';
+import { commandFor } from '#core/messages/option-names.js';
 import type { Refusal } from '#core/operations/refusal.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import type { DesiredHost } from '#core/state/desired.js';
 import { Facts } from '#core/state/facts.js';
 import { assumedNodeName } from '#core/state/node-names/host-to-node-mapping.js';
+import { THE_ROLE_CONTROLLER } from '#core/state/role-controller.js';
+import { listMarked, type StateRecord } from '#core/state/state-record.js';
+import { formatList } from '#core/text/lists.js';
 import { renameBlocker } from './host-blockers.js';
 
 /** The refusals of an edit that cannot be planned from the state that an offline plan assumes. */
-export function offlineRefusals(state: ClusterState): readonly Refusal[] {
-  return [...serverRenameRefusals(state), ...totalLossRefusals(state)];
+export function offlineRefusals(state: ClusterState, record?: StateRecord): readonly Refusal[] {
+  return [...serverRenameRefusals(state), ...totalLossRefusals(state), ...swapRefusals(state, record)];
+}
+
+/** No apply runs during a swap of the role controller, and none afterwards unless its edit accepts that swap. */
+function swapRefusals({ desired }: ClusterState, record?: StateRecord): readonly Refusal[] {
+  if (!desired.cluster.isEnabled && !desired.base?.isEnabled) return [];
+  if (record?.isSwapping) {
+    const message = `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. To see how it can end, run ${commandFor('status')}.`;
+    return [{ code: 'locked', message, hosts: [] }];
+  }
+  const unedited = desired.hosts.flatMap(({ host, before }) => (before?.role === host.role ? host.name : []));
+  const hosts = listMarked(record, 'swapped').filter((name) => unedited.includes(name));
+  if (hosts.length === 0 || !desired.cluster.isEnabled) return [];
+  const message = `Roles were swapped outside fleet-role on ${formatList(hosts)}. For the edit that accepts the swap, run ${commandFor('status')}.`;
+  return [{ code: 'swapped', message, hosts }];
 }
 
 /**

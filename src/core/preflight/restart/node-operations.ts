@@ -23,7 +23,9 @@ export function checkNodeOperation(scope: Scope): readonly CheckResult[] {
 
 function checkUpgrade(scope: Scope): readonly CheckResult[] {
   const paths = mergeByEvidence(scope.changing.flatMap((host) => checkPath(scope, host)));
-  return [...paths, ...checkKnownIssues(scope)];
+  // While the servers cannot go back, it does not matter that the agents could.
+  const mandatory = paths.filter(({ isMandatory }) => isMandatory);
+  return [...(mandatory.length > 0 ? mandatory : paths), ...checkKnownIssues(scope)];
 }
 
 function checkPath({ facts }: Scope, upgraded: HostFacts): readonly CheckResult[] {

@@ -3,6 +3,7 @@
 
 import { manualLink } from '#core/messages/manual.js';
 import { withoutNames } from '#core/messages/problem.js';
+import { FORECAST_TITLE } from '#core/preflight/forecast.js';
 import type { Relation } from '#core/state/cluster-state.js';
 import { MAX_CANDIDATES } from '#core/status/candidates.js';
 import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '#core/status/status-json.js';
@@ -52,6 +53,17 @@ export function statusBlocks(
     buildSection(cluster, withSymptoms, mayRestart?.get(cluster.name) ?? []),
   );
   return status.clusters.length === 1 ? sections : [...textBlocks([statusTitle(status)]), ...sections];
+}
+
+/** The details behind the marks of a state record. The changes that fail for the same cause share a row. */
+export function forecastBlocks({ failedChecks = [] }: RunReport): readonly Block[] {
+  const byCause = Map.groupBy(failedChecks, ({ evidence, fix }) => `${evidence} ${fix}`);
+  const rows = [...byCause].map(([text, group]) => [
+    [...new Set(group.map(({ change }) => change))].join(', '),
+    group[0]?.code ?? '',
+    text,
+  ]);
+  return rows.length === 0 ? [] : [{ kind: 'table', title: FORECAST_TITLE, head: ['change', 'check', 'cause'], rows }];
 }
 
 /** The result, the nodes that the next apply may restart, and the errors of all clusters. */

@@ -52,9 +52,10 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
       action: 'Then re-run this check.',
       cli: `Once a terminal has applied it, add ${optionValue('base-ref', skippedBase?.slice(0, 12) ?? 'HEAD')} to this command.`,
     });
+    const mayApply = isBaseValid && !retried.some(({ basis }) => basis?.record?.isForecast);
     return [
       'The apply of this merge would be refused, because it includes an unapplied change.',
-      `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
+      `${cause} Revert that commit${mayApply ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
     ];
   }
   if (awaitsReview) {

@@ -1,5 +1,6 @@
 import type { Action } from '#core/operations/step.js';
 import type { MemberActivity, ServerObservation } from './cluster.js';
+import type { Forecast } from './forecast.js';
 import type { HostObservation } from './host.js';
 import type { Known } from './known.js';
 
@@ -28,6 +29,8 @@ export interface Observation {
   readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
   /** By inventory name, the log line that best explains why k3s keeps exiting. Only status and drift read it. */
   readonly exitLines?: ReadonlyMap<string, string | undefined>;
+  /** Read by a status, by a drift check and for a state record. */
+  readonly forecast?: Forecast | undefined;
   /**
    * The inventory name of the etcd leader, which affects the order of the servers. Only a restart or an upgrade that
    * has not begun looks it up.

@@ -45,6 +45,18 @@ export function hasActiveGuards(host: HostFacts): boolean {
   return isInstalled && host.service(host.host.role)?.guarded === true;
 }
 
+/**
+ * The host in progress. If it has another etcd member by now, and no command of the operator's can be the cause, it has
+ * been rejoined. That makes it a new node, whose address may differ too, so only its earlier release still matters.
+ */
+export function findEarlierAttempt(facts: Facts, host: HostFacts): ActiveHost | undefined {
+  const { active, usesCommand } = currentMaintenance(facts) ?? {};
+  if (active?.host !== host.name) return undefined;
+  const member = facts.members.memberOf(host.host)?.name;
+  if (usesCommand || !member || !active.member || member === active.member) return active;
+  return { ...active, member, address: host.node?.address, taints: listTaints(host.node) };
+}
+
 /** What a host is compared with after its restart. A second attempt must restore what the first one found. */
 export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
   const instance = host.service(host.host.role)?.instance ?? '';
@@ -55,8 +67,8 @@ export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
     ...nodeBeforeRestart(host),
   };
   const newAttempt = { instance, deadline: null, failed: false, isLate: false, awaitsWorkloads: undefined };
-  const earlier = currentMaintenance(facts)?.active;
-  if (earlier?.host !== host.name) return { ...found, ...newAttempt };
+  const earlier = findEarlierAttempt(facts, host);
+  if (earlier === undefined) return { ...found, ...newAttempt };
   if (earlier.instance === instance) return { ...found, ...earlier, ...newAttempt };
   return { ...found, ...earlier, hasRestarted: true, ...newAttempt };
 }

@@ -36,15 +36,17 @@ function vpnOf({ members, state }: Facts, host: HostFacts | undefined): Vpn {
 }
 
 /** The exposures come from the VPN settings that the Nodes show. */
-const pathContext = memoize(
-  (facts: Facts): PathContext => ({
+const pathContext = memoize((facts: Facts): PathContext => {
+  const version = oldestOf(serverVersions(facts).values());
+  return {
     ...exposuresByRole(
       facts.hosts.map(({ host }) => host),
       ({ name }) => vpnOf(facts, facts.host(name)),
     ),
     upgradesOnApply: upgradesOnApply(facts),
-  }),
-);
+    start: version === '' ? undefined : { version, hasEtcd: !facts.members.isSqlite },
+  };
+});
 
 /** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
 export function findUpgradeFaults(facts: Facts, host: HostFacts): readonly UpgradeFault[] {

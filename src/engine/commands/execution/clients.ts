@@ -45,7 +45,10 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
   const hosts = openHosts(context, waiting);
   const allowSleep = changesHosts(event.mode) && !settings.dryRun ? keepAwake() : null;
   try {
-    return await work(createAccess(context, hosts, waiting));
+    const access = createAccess(context, hosts, waiting);
+    const result = await work(access);
+    await io.completeRecord?.(access.clients());
+    return result;
   } finally {
     allowSleep?.();
     stop();

@@ -56,7 +56,14 @@ async function checkSilently(
   const head = settings.ref ?? fleetBranchRef(settings.branch);
   const { debug } = io.logger;
   const logger: Logger = { debug, info: debug, notice: debug, warning: debug, error: debug, group() {} };
-  const silent: Io = { ...io, logger, during: (_text, work) => work(), wait() {}, progress() {} };
+  const silent: Io = {
+    ...io,
+    completeRecord: undefined,
+    logger,
+    during: (_text, work) => work(),
+    wait() {},
+    progress() {},
+  };
   const base = { kind: 'record', before: null } as const;
   const report = await run(ofDriftCheck, { ...event, mode: 'drift', head, base }, silent);
   return report.cancelled ? null : report;

@@ -23,6 +23,8 @@ import { checkInputNames } from '#core/settings/input-names.js';
 import { listSecretInputs } from '#core/settings/secret-inputs.js';
 import { readSettings } from '#core/settings/settings.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
+import type { Clients } from '#engine/reconcile/clients.js';
+import { withForecast } from '#engine/reconcile/preflight/forecast.js';
 import { Progress, type ProgressView } from '../progress/progress.js';
 import { createStepLog } from '../progress/progress-log.js';
 import { run } from './dispatch.js';
@@ -54,6 +56,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
   const logger = processLogger();
   const signal = handleInterrupts(logger);
   let workflow: Workflow | null = null;
+  const states = new Map<string, ClusterState>();
   // The GitHub client is slow to load, and only a workflow run has a use for it.
   const github = process.env.GITHUB_EVENT_NAME ? await import('#adapters/github/workflow.js') : null;
   const payload = github?.readPayload() ?? {};
@@ -84,7 +87,6 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     const progress = new Progress(terminal?.progress ?? createStepLog(logger, process.stderr.columns), settings);
     // Plans read only the check runs of their own repository's fleet branch.
     const recordsState = checkRun !== null && event.contactsHosts && event.isOwnRepository && pullRequest === undefined;
-    const states = new Map<string, ClusterState>();
     const io: Io = {
       ...operator,
       env: process.env,
@@ -95,6 +97,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
       ...(workflow !== null &&
         event.isOwnRepository && { findReview: workflow.findReview, listEarlierRuns: workflow.listEarlierRuns }),
       onObserved: recordsState ? (state) => void states.set(state.desired.cluster.name, state) : undefined,
+      completeRecord: (clients) => addForecasts(states, clients),
       onSecretFiles,
       during: (...args) => progress.during(...args),
       wait: (...args) => progress.wait(...args),
@@ -105,7 +108,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     };
     const report = await run(settings, event, io);
     logger.group(null);
-    const stateRecords = recordsState ? formatStateRecords(states.values(), report) : undefined;
+    const stateRecords = recordsState ? formatStateRecords(states.values(), report.plan.clusters) : undefined;
     const verdict = await publishReport(report, event.isOwnRepository, { ...destinations(), stateRecords });
     if (!signal.aborted) await workflow?.commentPlan(report);
     if (workflow !== null) await followDrift(workflow, report, settings, event, io);
@@ -113,10 +116,24 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
   } catch (error) {
     logger.group(null);
     const failure = describeError(error, logger);
-    await publishFailure(failure, destinations());
+    // A swap keeps a drift check from ending with a report, and it would refuse a merge too.
+    const swapping = [...states.values()].filter(({ observed }) => observed.forecast?.isSwapping);
+    const stateRecords = swapping.length > 0 ? formatStateRecords(swapping, []) : undefined;
+    await publishFailure(failure, { ...destinations(), stateRecords });
     // A newer run may have cancelled this one, and its comment must stay.
     if (!signal.aborted) await workflow?.commentFailure(failure);
     return 1;
+  }
+}
+
+/** A status and a drift check have their forecast already. */
+async function addForecasts(states: Map<string, ClusterState>, clients: Clients): Promise<void> {
+  for (const [name, state] of states) {
+    if (state.observed.forecast !== undefined) continue;
+    // An override in the workflow file holds for the next merge too, unlike one in the form of a manual run.
+    const isManual = process.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
+    const intent = isManual ? { ...state.intent, ignorePreflight: [] } : state.intent;
+    states.set(name, await withForecast({ ...state, intent }, clients));
   }
 }
 

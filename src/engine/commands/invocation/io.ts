@@ -28,6 +28,8 @@ export interface Io extends Operator {
   readonly findReview?: Workflow['findReview'];
   /** Set if the run leaves a state record. The last call for a cluster has what the record says. */
   readonly onObserved?: Clients['onObserved'];
+  /** Adds the forecast to the states that `onObserved` has received. The hosts must still be connected. */
+  readonly completeRecord?: ((clients: Clients) => Promise<void>) | undefined;
   /** Shows `text` while `work` runs. `done` is the line that remains afterwards. */
   readonly during: <T>(text: string, work: () => Promise<T>, done?: string) => Promise<T>;
   /** Shows what the work of `during` is waiting for, in a command that has no report yet. */

@@ -5,6 +5,7 @@
 import { type EarlierRun, inferOutcome, type ListEarlierRuns } from '#adapters/github/earlier-runs.js';
 import { isRecordOf, withHostNames } from '#adapters/github/state-record.js';
 import type { Cluster } from '#core/fleet/fleet.js';
+import { isOlderThan } from '#core/fleet/k3s-version.js';
 import { changesHosts } from '#core/operations/command-properties.js';
 import { findClusterAtBase } from '#core/plan/inputs/plan-inputs.js';
 import type { OffBranchCommit } from '#core/plan/plan.js';
@@ -34,8 +35,8 @@ export interface LastApplies {
   readonly offBranch?: OffBranchCommit;
   /** A later run has left no record, because it was cancelled, lost the API or is still at work. */
   readonly isOutdated?: boolean;
-  /** Such a run has not ended. */
-  readonly isAtWork?: boolean;
+  /** The commit of such a run that has not ended. */
+  readonly atWork?: string | undefined;
   /** GitHub has not answered. */
   readonly isUnknown?: boolean;
 }
@@ -63,12 +64,29 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   const stopped = unfinished.filter((commit) => runsOf.get(commit)?.some(({ isStopped }) => isStopped));
   // If no run on GitHub has succeeded, the hosts are taken to be as they were before the first one that failed.
   const oldest = unfinished.at(-1);
-  const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
+  const applied =
+    known ?? (oldest ? commits[commits.indexOf(oldest) + 1] : await findBeforeBump(fleets, desired, commits)) ?? null;
   const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
   const unrecorded = listUnrecordedRuns([...runsOf.values()].flat(), recorded);
-  const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
+  const isAtWork = (run: EarlierRun): boolean => run.conclusion === null && unrecorded.includes(run);
+  const atWork = [...runsOf].find(([, runs]) => runs.some(isAtWork))?.[0];
   const isOutdated = recorded !== undefined && unrecorded.length > 0;
-  return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
+  return { applied, isBehind, unfinished, stopped, recorded, isOutdated, atWork };
+}
+
+/**
+ * No run tells what the nodes have. If the newest commit has raised the version, its own run has not begun, so another
+ * bump starts from the commit before it.
+ */
+async function findBeforeBump(
+  fleets: Fleets,
+  { cluster, base }: Desired,
+  [, previous]: readonly string[],
+): Promise<string | undefined> {
+  if (!previous || !base?.settings?.upgradesOnApply || !cluster.versionChanges?.length) return undefined;
+  const earlier = findClusterAtBase((await fleets.at(previous)).fleet, cluster, fleets.head);
+  const versionIn = (each: Cluster | null): string => each?.hosts[0]?.k3sVersion?.text ?? '';
+  return earlier?.isEnabled && isOlderThan(versionIn(earlier), versionIn(base)) ? previous : undefined;
 }
 
 /** The runs since the record that may have changed the hosts, but have not succeeded. */

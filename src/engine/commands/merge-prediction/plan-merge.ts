@@ -106,14 +106,15 @@ async function planSinceApplied(context: CommandContext, base: string): Promise<
   for (const { desired } of context.inputs) history.push(await findLastApplies(context, desired, base));
   const merge = await planFromHistory(context, base, history);
   // A bot proposes the next release as soon as it has merged one. Nothing would repeat a check that was red because that
-  // upgrade had not ended yet.
-  if (!history.some(({ isAtWork }) => isAtWork) || merge.plans.every(({ refusals }) => refusals.length === 0))
-    return merge;
-  return planFromHistory(
-    context,
-    base,
-    history.map(() => ({ ...NO_APPLIES, isOutdated: true, isAtWork: true })),
-  );
+  // upgrade had not ended yet, so that run is assumed to succeed. A later commit's run is not: GitHub may still cancel it.
+  if (!history.some(({ atWork }) => atWork) || merge.plans.every(({ refusals }) => refusals.length === 0)) return merge;
+  const afterRun: LastApplies[] = [];
+  for (const last of history) {
+    const applied = last.atWork ?? base;
+    const isBehind = (await context.fleets.changedFilesAt(applied, base)).length > 0;
+    afterRun.push({ ...NO_APPLIES, applied, isBehind, isOutdated: true, atWork: applied });
+  }
+  return planFromHistory(context, base, afterRun);
 }
 
 async function planFromHistory(
@@ -132,7 +133,8 @@ async function planFromHistory(
     // A preview is of a cluster that no merge applies.
     const merge = other?.plan.base && !other.plan.preview ? other : edit;
     const isBaseValid = edit.plan.base === baseOf(history[index]);
-    return { ...merge.plan, basis: findBasis(merge, edit, context.intent, { ...history[index], isBaseValid }) };
+    const branch = { ...history[index], isBaseValid, sameInventory: context.fleets.sameInventory };
+    return { ...merge.plan, basis: findBasis(merge, edit, context.intent, branch) };
   });
   if (history.some(({ isUnknown }) => isUnknown)) return { plans, unapplied: 'unknown' };
   return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };

@@ -1,5 +1,8 @@
-import { findLikeliestLine } from '#adapters/hosts/probes/logs.js';
+import { findLikeliestLine, NO_MEMBERSHIP } from '#adapters/hosts/probes/logs.js';
+import type { Host } from '#core/fleet/fleet.js';
 import type { Facts } from '#core/state/facts.js';
+import { known, valueOr } from '#core/state/observed/known.js';
+import type { Observation } from '#core/state/observed/observation.js';
 import { type Clients, hostLimit } from '../clients.js';
 
 /** Reads the log of each k3s that keeps exiting, and of no other, for `Observation.exitLines`. */
@@ -10,4 +13,25 @@ export async function readExitLines({ hosts }: Facts, clients: Clients): Promise
     return [each.name, findLikeliestLine(lines)] as const;
   });
   return new Map(entries);
+}
+
+/** A server whose address has changed is still in the member list, so only its own log shows why it is not ready. */
+export async function withMembershipLogs(
+  contacted: readonly Host[],
+  { hosts, servers }: Pick<Observation, 'hosts' | 'servers'>,
+  clients: Clients,
+): Promise<Observation['hosts']> {
+  const isReady = ({ name }: Host): boolean => valueOr(servers.get(name)?.ready ?? known(false), false);
+  // A rejoin needs a cluster to join.
+  if (!contacted.some(isReady)) return hosts;
+  const inspected = new Map(hosts);
+  await hostLimit(clients).map(contacted, async (host) => {
+    const own = hosts.get(host.name);
+    if (host.role !== 'server' || isReady(host) || own?.kind !== 'reached') return;
+    const server = valueOr(own.services, null)?.server;
+    if (server?.state !== 'running' && server?.state !== 'starting') return;
+    const lines = await clients.hosts.log(host, server.name);
+    if (lines.some((line) => NO_MEMBERSHIP.test(line))) inspected.set(host.name, { ...own, logsNoMembership: true });
+  });
+  return inspected;
 }

@@ -11,6 +11,7 @@ import { type Clients, hostLimit } from '../clients.js';
 import { withJoinUrlProbes } from '../join-urls/endpoints.js';
 import { observeMemberActivity } from '../lost-hosts/member-activity.js';
 import { observeUntilStable, withInstalledReleases } from './crash-loops.js';
+import { withMembershipLogs } from './exit-lines.js';
 import { type EarlierAnswers, memberListKey, observeServers } from './observe-servers.js';
 import { detectOnlyMembers } from './only-members.js';
 
@@ -79,10 +80,11 @@ async function observeOnce(
   }
   servers = new Map([...servers].filter(([, { sshError }]) => sshError === undefined));
 
-  // 3. Ask etcd itself. The first two do so only in an outage, and the third only if a member may be down.
+  // 3. Ask etcd and k3s themselves: the first two only in an outage, and the others only if a node may be down.
   servers = await withEtcdLeaders(serving, servers, clients.hosts);
   const withMembers = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
-  const inspectedHosts = await withInstalledReleases(desired, withMembers, clients);
+  const withLogs = await withMembershipLogs(contacted, { hosts: withMembers, servers }, clients);
+  const inspectedHosts = await withInstalledReleases(desired, withLogs, clients);
   const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
 
   // 4. Probe the join URLs that name no server, and those that the servers' certificate may lack.

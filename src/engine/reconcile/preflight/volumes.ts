@@ -1,18 +1,17 @@
 import type { CheckResult } from '#core/preflight/check.js';
-import type { Scope } from '#core/preflight/scope.js';
-import { checkNodeStorage, listContainerChanges, listPathUses } from '#core/preflight/volumes.js';
+import { type ContainerChange, checkNodeStorage, listPathUses } from '#core/preflight/volumes.js';
 import { known } from '#core/state/observed/known.js';
 import type { Workloads } from '#core/state/pods/workloads.js';
 import { UNAFFECTED_STORAGE } from '#core/state/volumes.js';
 import { type Clients, hostLimit } from '../clients.js';
 
-/** The preflight check of the pods' data on each Compose host whose container the plan can replace. */
+/** The preflight check of the pods' data on each Compose host whose container is replaced. */
 export async function checkStorage(
-  scope: Scope,
+  changes: readonly ContainerChange[],
   workloads: Workloads,
   clients: Clients,
 ): Promise<readonly CheckResult[]> {
-  const resultsByHost = await hostLimit(clients).map(listContainerChanges(scope), async (change) => {
+  const resultsByHost = await hostLimit(clients).map(changes, async (change) => {
     const { host, role, isRestart } = change;
     const paths = [...new Set(listPathUses(workloads, host).map(({ path }) => path))];
     // A restart keeps the role, so the host need not be asked unless a pod stores data in one of the node's paths.

@@ -15,7 +15,7 @@ import {
 import { namesOf } from '#core/text/lists.js';
 import type { Clients } from '../clients.js';
 import { runPreflight } from '../preflight/run-checks.js';
-import { withSharedProbes } from './shared-queries.js';
+import { withBriefMeasuring, withSharedProbes } from './shared-queries.js';
 
 /** Each candidate opens a session on the same server, next to four queries. sshd allows ten per connection. */
 const BATCH_SIZE = 4;
@@ -40,13 +40,6 @@ export async function checkCandidates(facts: Facts, clients: Clients): Promise<r
   return listStayingAgents(facts).map(
     ({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] },
   );
-}
-
-/** Measuring a volume visits every file, which takes minutes in a large cache. A rating does not wait that long. */
-function withBriefMeasuring(clients: Clients): Clients {
-  const inspectStorage: Clients['hosts']['inspectStorage'] = (host, request) =>
-    clients.hosts.inspectStorage(host, { ...request, isBrief: true });
-  return { ...clients, hosts: { ...clients.hosts, inspectStorage } };
 }
 
 /** The checks of all candidates, while they run. */

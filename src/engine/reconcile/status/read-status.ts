@@ -5,6 +5,7 @@ import { asPlainApply } from '#core/plan/next-apply/plan-next-apply.js';
 import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import { canProbe } from '#core/preflight/scope.js';
 import { Facts } from '#core/state/facts.js';
+import type { FailedCheck } from '#core/state/observed/forecast.js';
 import { valueOr } from '#core/state/observed/known.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
 import type { Workloads } from '#core/state/pods/workloads.js';
@@ -17,6 +18,7 @@ import { type Clients, hostLimit } from '../clients.js';
 import { readDamage } from '../observe/damage.js';
 import { readExitLines } from '../observe/exit-lines.js';
 import { assessWithDatastores } from '../observe/leaderless.js';
+import { withForecast } from '../preflight/forecast.js';
 import { type CandidateChecks, startCandidateChecks } from './candidates.js';
 import { inspectDatabases } from './inspect-databases.js';
 import { withSharedQueries } from './shared-queries.js';
@@ -27,11 +29,12 @@ export interface Health {
   readonly status: ClusterStatus;
   /** The nodes that an apply may restart, if the status advises one. */
   readonly mayRestart: readonly string[];
+  readonly failedChecks: readonly FailedCheck[];
 }
 
 /**
  * Observes one cluster through `assess`, and evaluates its health. With `checksCandidates`, the agents are also checked
- * as candidates for promotion.
+ * as candidates for promotion, and the status has a forecast.
  */
 export async function readHealth(
   assess: (clients: Clients) => Promise<Assessment>,
@@ -46,25 +49,33 @@ export async function readHealth(
   // 2. Read the other evidence in parallel.
   const shared = withSharedQueries(clients, facts);
   const checks = checksCandidates ? startCandidateChecks(facts, shared) : null;
-  const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines] = await Promise.all([
-    readLock(facts, clients),
-    readVersionsWithoutNode(facts, clients),
-    readLeftoverKeys(facts, clients),
-    readLeftoverVolumes(facts, clients, checks),
-    checks?.candidates,
-    readWorkloads(facts, shared),
-    readDamage(facts, clients),
-    readExitLines(facts, clients),
-  ]);
+  const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines, forecasted] =
+    await Promise.all([
+      readLock(facts, clients),
+      readVersionsWithoutNode(facts, clients),
+      readLeftoverKeys(facts, clients),
+      readLeftoverVolumes(facts, clients, checks),
+      checks?.candidates,
+      readWorkloads(facts, shared),
+      readDamage(facts, clients),
+      readExitLines(facts, clients),
+      checksCandidates ? withForecast(facts.state, shared) : facts.state,
+    ]);
+  clients.onObserved?.(forecasted);
+  const { forecast } = forecasted.observed;
   const databases = await inspectDatabases(facts, probed, clients);
   const evidence = { ...databases, versions, keys, volumes, workloads, damage, lock, now, runsOn: intent.runsOn };
 
   // 3. Evaluate. The advice for a dead server names the agent that could replace it.
   const replacements = candidates && chooseReplacements(facts, candidates);
-  const state = asPlainApply({ desired: input.desired, intent, observed: { ...observed, replacements, exitLines } });
+  const state = asPlainApply({
+    desired: input.desired,
+    intent,
+    observed: { ...observed, replacements, exitLines, forecast },
+  });
   const { status, apply } = evaluateStatus(input, state, evidence, candidates ?? []);
   const mayRestart = input.preview ? [] : listPossibleRestarts({ ...state, intent }, apply.simulated);
-  return { facts, evidence, status, mayRestart };
+  return { facts, evidence, status, mayRestart, failedChecks: forecast?.failedChecks ?? [] };
 }
 
 /** The Lease's expiry is judged at the time of reading, however long the other probes take. */

@@ -5,6 +5,7 @@ import type { Intent, MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
 import { isAmong } from '#core/state/observed/last-applied-record.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { explainNeedOfRestore } from '#core/state/upgrade/faults.js';
 import {
   findFailedNode,
   findManualUpgrade,
@@ -16,6 +17,7 @@ import {
   runsOlderVersion,
 } from '#core/state/upgrade/progress.js';
 import { namesOf } from '#core/text/lists.js';
+import { refuse } from '../node-restart-checks.js';
 import { adviseOnHalted, findServerNeedingRestore } from './go-back-advice.js';
 import { retargetsRecord } from './match-record.js';
 import { isLeftForLater, listUnfinishedHosts } from './select-hosts.js';
@@ -30,10 +32,10 @@ import { describeUnfinished } from './unfinished.js';
 
 const UPGRADE = { kind: 'maintenance', mode: 'upgrade' } as const;
 
-/** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with or a record to finish. */
+/** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with, a record to finish or a version to refuse. */
 export function isUpgradeDue(facts: Facts): boolean {
   if (!isUpgradeSettingInEffect(facts.state.desired.cluster)) return false;
-  if (hasUnfinishedUpgrade(facts)) return true;
+  if (hasUnfinishedUpgrade(facts) || findServerNeedingRestore(facts) !== undefined) return true;
   if (findManualUpgrade(facts) !== undefined) return false;
   return facts.hosts.some((host) => runsOlderVersion(host) && !isLeftForLater(facts, host));
 }
@@ -72,6 +74,10 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
     const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
     return needsOperator ? [describeUnfinished(facts, record)] : [];
   }
+  // No run can install the declared release, but the next playbook run would, on a datastore that it may not read.
+  const server = findServerNeedingRestore(facts);
+  const restore = server && explainNeedOfRestore(server, server.declaredVersion);
+  if (restore) return refuse('preflight', server, `The preflight check upgrade-path failed. ${restore}`);
   const [first, ...others] = halted;
   if (first === undefined) return [];
   const cause = `The upgrade to ${formatTarget(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;

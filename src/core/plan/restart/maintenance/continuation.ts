@@ -5,7 +5,7 @@ import type { StepAction } from '#core/operations/step.js';
 import type { MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
-import { openDeadline } from '#core/state/restart/maintenance-progress.js';
+import { findEarlierAttempt, openDeadline } from '#core/state/restart/maintenance-progress.js';
 import { runsOlderVersion, targetVersionOf } from '#core/state/upgrade/progress.js';
 import { canGoBackFromNow, recordedWayBack } from '#core/state/upgrade/way-back.js';
 import { namesOf } from '#core/text/lists.js';
@@ -52,8 +52,8 @@ export function planContinuation(facts: Facts, request: MaintenanceRequest, reco
   const waiting = awaitDeadline(facts, record);
   if (waiting !== null) return waiting;
 
-  const { active } = record;
-  if (active?.host === host.name) {
+  const active = findEarlierAttempt(facts, host);
+  if (active !== undefined) {
     const inProgress = { ...record, active };
     if (!needsRepeat(host, request, inProgress)) return planVerification(facts, request, host, inProgress);
   } else if (!needsMaintenance(host, request) && host.isInService) {

@@ -1,4 +1,5 @@
 import { connectionFixOf } from '#core/diagnosis/host/access.js';
+import { describeStaleMember } from '#core/diagnosis/host/service.js';
 import { withArticle } from '#core/fleet/fleet.js';
 import { isOlderThan } from '#core/fleet/k3s-version.js';
 import { VOTE_ONLY } from '#core/fleet/tools/collection.js';
@@ -9,6 +10,7 @@ import {
   type MaintenanceCommand,
   quoteCommands,
   type Remedy,
+  rejoin,
   remedyOf,
   uncordon,
 } from '#core/operations/remedy.js';
@@ -110,6 +112,12 @@ export function describeUnfinished(
 
 function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: MaintenanceRequest): RecordAdvice {
   const newTarget = findNewTarget(facts, record);
+  const failed = findFailedNode(facts);
+  if (failed?.hasStaleMember && newTarget === null && !record.usesCommand) {
+    const commands = [rejoin(failed.name), resume(record)];
+    const text = `${describeStaleMember(failed)} Run ${quoteCommands(...commands)}.`;
+    return { text, remedy: orAbandon(record, remedyOf(...commands)) };
+  }
   const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
   if (reverted !== null) return reverted;
   // The release that was to fix the recorded one may have failed too, which leaves the same two choices.
@@ -122,7 +130,7 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
 
   const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
   if (request !== undefined) sentences.push(describeDifference(record, request));
-  const stoppedAt = findFailedNode(facts) ?? facts.host(record.active?.host ?? '');
+  const stoppedAt = failed ?? facts.host(record.active?.host ?? '');
   let condition = 'If its run has ended';
   if (stoppedAt?.keepsExiting) condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
   else if (continuesOnApply(facts))
@@ -271,6 +279,8 @@ export function maintenanceNotes(facts: Facts): readonly (Note & { readonly reme
 export function checkRejoinAfterUpgrade(facts: Facts, host: HostFacts | undefined): readonly Refusal[] {
   const record = currentMaintenance(facts);
   if (record === null || host === undefined || findUnstartedRelease(facts, host) === null) return [];
+  // The release has got as far as to ask etcd for its members.
+  if (host.hasStaleMember) return [];
   const notice = describeUnfinished(facts, record);
   const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
   const override = `If its log shows a damaged datastore, run ${quoteCommands(abandon(record))} before the rejoin.`;

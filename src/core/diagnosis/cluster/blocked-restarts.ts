@@ -1,0 +1,52 @@
+// A status and a drift check name what would refuse a restart that is waiting or automatic, and advise no such restart.
+//
+// For example, `fleet_role_upgrade` is set on Macs, and n2 runs a database with one instance. The nightly check names
+// its budget weeks before the next release. Without that variable, it does so only once a newer release is declared.
+
+import { isUpgradeSettingInEffect } from '#core/fleet/diff/version-edits.js';
+import { type Advice, advise } from '#core/operations/advice.js';
+import type { Facts } from '#core/state/facts.js';
+import { hasUpgradeFailed, isHalted, runsOlderVersion } from '#core/state/upgrade/progress.js';
+import { firstSentence } from '#core/text/sentences.js';
+import { type ClusterFinding, finding } from '../finding.js';
+
+interface Work {
+  readonly code: string;
+  readonly hosts: readonly string[];
+}
+
+/** Whether the advice on this note or problem is to restart its hosts. After a failed upgrade, it has a way back too. */
+function awaitsRestart(facts: Facts, { code, hosts }: Work): boolean {
+  if (code === 'maintenance-pending') return !hasUpgradeFailed(facts);
+  if (code !== 'version-differs') return ['restart-pending', 'guards-not-in-force', 'settings-outdated'].includes(code);
+  return hosts
+    .flatMap((name) => facts.host(name) ?? [])
+    .every((host) => runsOlderVersion(host) && !isHalted(facts, host.declaredVersion));
+}
+
+/** `reported` are the notes or problems that have been found otherwise. */
+export function findBlockedRestarts(facts: Facts, reported: readonly Work[]): readonly ClusterFinding[] {
+  const isAutomatic = isUpgradeSettingInEffect(facts.state.desired.cluster);
+  const waiting = new Set(reported.filter((each) => awaitsRestart(facts, each)).flatMap(({ hosts }) => hosts));
+  const failures = (facts.state.observed.forecast?.failedChecks ?? []).filter(({ change, hosts }) => {
+    if (change === 'restart') return isAutomatic || hosts.some((name) => waiting.has(name));
+    return change === 'upgrade' && isAutomatic;
+  });
+  return [...new Map(failures.map((each) => [each.evidence, each])).values()].map(({ code, hosts, evidence, fix }) => {
+    const cause = `The preflight check ${code} would refuse the next ${isAutomatic ? 'upgrade' : 'restart or upgrade'}.`;
+    return { ...finding(`${cause} ${evidence}`, fix), hosts };
+  });
+}
+
+/** Whether one of the `blocked` findings stands in the way of this work. One without a host concerns any upgrade. */
+export function isHeldBack(facts: Facts, work: Work, blocked: readonly ClusterFinding[]): boolean {
+  const isUpgrade = work.code === 'version-differs' || work.code === 'maintenance-pending';
+  const concerns = ({ hosts }: ClusterFinding): boolean =>
+    hosts.length === 0 ? isUpgrade : hosts.some((name) => work.hosts.includes(name));
+  return blocked.some(concerns) && awaitsRestart(facts, work);
+}
+
+/** The advice on such work without its command, which would be refused. */
+export function withoutRestart({ cause, text }: Advice): Advice {
+  return advise(cause ?? firstSentence(text));
+}

@@ -3,8 +3,8 @@
 
 import { createHostBlockerCheck } from '#core/diagnosis/views/blockers.js';
 import { MAINTENANCE_MODES } from '#core/operations/restart-record.js';
-import type { ClusterPlan } from '#core/plan/plan.js';
 import { LIMITS } from '#core/report/formats/markdown.js';
+import type { RunReport } from '#core/report/run-report.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
 import { isCommit } from '#core/state/observed/last-applied-record.js';
@@ -26,13 +26,13 @@ export interface StoredRecord extends Omit<StateRecord, 'nodes'> {
 const idOf = (name: string): string => shortHash(name).slice(0, 10);
 
 /** `states` has the last observation of each cluster. */
-export function formatStateRecords(states: Iterable<ClusterState>, plans: readonly ClusterPlan[]): string {
+export function formatStateRecords(states: Iterable<ClusterState>, report?: RunReport): string {
   const stored = [...states].flatMap((state): readonly StoredRecord[] => {
     const facts = new Facts(state);
     const record = recordState(facts, (host) => findBlocker(facts, host) !== null);
     if (record === null) return [];
     const { name } = state.desired.cluster;
-    const refusals = plans.flatMap((each) => (each.cluster.name === name ? each.refusals : []));
+    const { refusals = [] } = report?.plan.clusters.find(({ cluster }) => cluster.name === name) ?? {};
     const nodes = [...Map.groupBy(record.nodes, ([, node]) => JSON.stringify(node))].map(([node, group]) => ({
       ...JSON.parse(node),
       hosts: group.map(([host]) => idOf(host)).join(),

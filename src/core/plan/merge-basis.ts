@@ -52,7 +52,7 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
   const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
   const isForecast =
     preflight.results.some(({ isRecorded, effect }) => isRecorded && effect === 'blocks') ||
-    refusals.some(({ code }) => code === 'locked' || code === 'swapped');
+    refusals.some(({ code }) => code === 'swapped');
   // Otherwise the cause lies in the edit, or in an earlier one that has not been applied.
   const isRefused =
     isForecast ||

@@ -22,7 +22,7 @@ function swapRefusals({ desired }: ClusterState, record?: StateRecord): readonly
   if (!desired.cluster.isEnabled && !desired.base?.isEnabled) return [];
   if (record?.isSwapping) {
     const message = `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. To see how it can end, run ${commandFor('status')}.`;
-    return [{ code: 'locked', message, hosts: [] }];
+    return [{ code: 'swapped', message, hosts: [] }];
   }
   const unedited = desired.hosts.flatMap(({ host, before }) => (before?.role === host.role ? host.name : []));
   const hosts = listMarked(record, 'swapped').filter((name) => unedited.includes(name));

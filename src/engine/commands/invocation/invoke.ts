@@ -108,7 +108,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     };
     const report = await run(settings, event, io);
     logger.group(null);
-    const stateRecords = recordsState ? formatStateRecords(states.values(), report.plan.clusters) : undefined;
+    const stateRecords = recordsState ? formatStateRecords(states.values(), report) : undefined;
     const verdict = await publishReport(report, event.isOwnRepository, { ...destinations(), stateRecords });
     if (!signal.aborted) await workflow?.commentPlan(report);
     if (workflow !== null) await followDrift(workflow, report, settings, event, io);
@@ -118,7 +118,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     const failure = describeError(error, logger);
     // A swap keeps a drift check from ending with a report, and it would refuse a merge too.
     const swapping = [...states.values()].filter(({ observed }) => observed.forecast?.isSwapping);
-    const stateRecords = swapping.length > 0 ? formatStateRecords(swapping, []) : undefined;
+    const stateRecords = swapping.length > 0 ? formatStateRecords(swapping) : undefined;
     await publishFailure(failure, { ...destinations(), stateRecords });
     // A newer run may have cancelled this one, and its comment must stay.
     if (!signal.aborted) await workflow?.commentFailure(failure);
@@ -129,7 +129,8 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
 /** A status and a drift check have their forecast already. */
 async function addForecasts(states: Map<string, ClusterState>, clients: Clients): Promise<void> {
   for (const [name, state] of states) {
-    if (state.observed.forecast !== undefined) continue;
+    // A cancelled job has no time left.
+    if (state.observed.forecast !== undefined || clients.signal.aborted) continue;
     // An override in the workflow file holds for the next merge too, unlike one in the form of a manual run.
     const isManual = process.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
     const intent = isManual ? { ...state.intent, ignorePreflight: [] } : state.intent;

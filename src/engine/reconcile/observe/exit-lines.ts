@@ -1,7 +1,7 @@
 import { findLikeliestLine, NO_MEMBERSHIP } from '#adapters/hosts/probes/logs.js';
 import type { Host } from '#core/fleet/fleet.js';
 import type { Facts } from '#core/state/facts.js';
-import { known, valueOr } from '#core/state/observed/known.js';
+import { valueOr } from '#core/state/observed/known.js';
 import type { Observation } from '#core/state/observed/observation.js';
 import { type Clients, hostLimit } from '../clients.js';
 
@@ -15,19 +15,19 @@ export async function readExitLines({ hosts }: Facts, clients: Clients): Promise
   return new Map(entries);
 }
 
-/** A server whose address has changed is still in the member list, so only its own log shows why it is not ready. */
+/** A server whose address has changed is still in the member list, so only its own log shows why its API is down. */
 export async function withMembershipLogs(
   contacted: readonly Host[],
   { hosts, servers }: Pick<Observation, 'hosts' | 'servers'>,
   clients: Clients,
 ): Promise<Observation['hosts']> {
-  const isReady = ({ name }: Host): boolean => valueOr(servers.get(name)?.ready ?? known(false), false);
+  const answers = ({ name }: Host): boolean => servers.get(name)?.identity.kind === 'known';
   // A rejoin needs a cluster to join.
-  if (!contacted.some(isReady)) return hosts;
+  if (!contacted.some(answers)) return hosts;
   const inspected = new Map(hosts);
   await hostLimit(clients).map(contacted, async (host) => {
     const own = hosts.get(host.name);
-    if (host.role !== 'server' || isReady(host) || own?.kind !== 'reached') return;
+    if (host.role !== 'server' || answers(host) || own?.kind !== 'reached') return;
     const server = valueOr(own.services, null)?.server;
     if (server?.state !== 'running' && server?.state !== 'starting') return;
     const lines = await clients.hosts.log(host, server.name);

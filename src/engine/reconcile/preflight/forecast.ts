@@ -11,11 +11,11 @@ import type { Clients } from '../clients.js';
 import { withBriefMeasuring, withSharedQueries } from '../status/shared-queries.js';
 import { checkStorage } from './volumes.js';
 
-/** Adds what stands in the way of later runs to the observation. That needs the API, and more time than a cancelled job has. */
+/** Adds what stands in the way of later runs to the observation, unless the API is down. */
 export async function withForecast(state: ClusterState, clients: Clients): Promise<ClusterState> {
   const facts = new Facts(state);
   const { isApiUp, apiServers } = facts.members;
-  if (!isApiUp || !state.desired.cluster.valid || clients.signal.aborted) return state;
+  if (!isApiUp || !state.desired.cluster.valid) return state;
   const { cluster } = withSharedQueries(clients, facts);
   const [workloads, { upgrades }, lock] = await Promise.all([
     cluster.observeWorkloads(apiServers),

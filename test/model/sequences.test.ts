@@ -38,6 +38,10 @@ test('a server whose join has failed gets a newer minor release only after a sna
   expect((await playSeed(13000799, false))?.violations).toBeUndefined();
 });
 
+test('an upgrade that is refused advises no apply that would be refused for another host', async () => {
+  expect((await playSeed(13700382, false))?.violations).toBeUndefined();
+});
+
 test.each([
   ['two minor releases ahead of the servers', 273],
   ['ahead of a cluster that is not adopted yet', 435],

@@ -5,7 +5,7 @@
 // revert, so its check is green.
 
 import { isOlderThan } from '#core/fleet/k3s-version.js';
-import { mayGoBackInPlace } from '#core/fleet/upgrade/upgrade-path.js';
+import { checkUpgradePath, mayGoBackInPlace } from '#core/fleet/upgrade/upgrade-path.js';
 import { isBlocked } from '#core/preflight/check.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import { isAmong } from '#core/state/observed/last-applied-record.js';
@@ -59,6 +59,7 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
     (refusals.length > 0 && own.plan.refusals.length > 0 && planApplyAndUpgrade(edit, intent).refusals.length === 0);
   // A GitOps tool may read the pods' manifests from the same repository, so any other file may end what was forecast.
   const mayEndCause = isForecast ? sameInventory : !isBlocked(preflight) && mayBeRepair(edit, recorded);
+  const failsPath = preflight.results.some(({ code, effect }) => code === 'upgrade-path' && effect === 'blocks');
   const awaited = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
   const unreachable = listMarked(recorded, 'unreachable');
   const record = {
@@ -68,6 +69,7 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
     isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
     isRefused,
     isForecast,
+    awaitsUpgrade: isRefused && !isForecast && !isUnrelated && failsPath && isBehindBase(edit, recorded),
     offBranch,
     awaited,
     areUnreachable: awaited.every((name) => unreachable.includes(name)),
@@ -76,6 +78,16 @@ export function findBasis(merge: Planned, own: Planned, intent: Intent, history:
     mayBeRepair: !isBaseValid || offBranch?.isInMerge === 'yes' || mayEndCause,
   };
   return { mayRestart, isAtWork, record };
+}
+
+/** Whether an apply of the base branch would upgrade a server. */
+function isBehindBase({ desired }: PlanInput, { nodes, halted }: StateRecord): boolean {
+  return desired.hosts.some(({ host, before }) => {
+    const merged = before?.k3sVersion?.text ?? '';
+    const running = nodes.get(host.name)?.release ?? '';
+    const faults = checkUpgradePath(running, merged, desired.cluster.datastore === 'etcd');
+    return host.role === 'server' && isOlderThan(running, merged) && faults.length === 0 && !isAmong(merged, halted);
+  });
 }
 
 function listFaultyHosts(record: StateRecord): readonly string[] {

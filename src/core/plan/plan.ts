@@ -104,6 +104,8 @@ interface RecordBasis {
   readonly isRefused: boolean;
   /** The cause is one that only the forecast of a run shows, such as a pod. An apply would meet it too. */
   readonly isForecast: boolean;
+  /** The edit's version is out of reach, because the nodes do not run the one of the base branch yet. */
+  readonly awaitsUpgrade: boolean;
   readonly offBranch: OffBranchCommit | undefined;
   /** The hosts that were unreachable or blocked, and without which the merge is refused. */
   readonly awaited: readonly string[];

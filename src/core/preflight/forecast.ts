@@ -15,7 +15,7 @@ import type { DisruptedNode, Workloads } from '#core/state/pods/workloads.js';
 import { includesTaint } from '#core/state/role-change/taints.js';
 import type { StateRecord } from '#core/state/state-record.js';
 import { formatList } from '#core/text/lists.js';
-import { CHECK_CODES, type CheckCode, type CheckResult, omitOverride } from './check.js';
+import { CHECK_CODES, type CheckCode, type CheckResult, createResultBuilder, omitOverride } from './check.js';
 import { checkWorkloads } from './pods/workloads.js';
 import type { Scope } from './scope.js';
 
@@ -97,7 +97,10 @@ function selectPlanned<T extends Pick<FailedCheck, 'change' | 'hosts'>>(scope: S
 /** The results that the plan would get, by the forecast of a status or a drift check. */
 export function checkForecast(scope: Scope): readonly CheckResult[] {
   const planned = selectPlanned(scope, scope.facts.state.observed.forecast?.failedChecks ?? []);
-  return planned.map((each) => ({ ...each, code: each.code as CheckCode, status: 'failure', namesOverride: true }));
+  return planned.map(({ code, hosts, evidence, fix }) => ({
+    ...createResultBuilder(code as CheckCode)('failure', hosts, evidence, `${fix} Then run this again.`),
+    namesOverride: true,
+  }));
 }
 
 /** What a mark stands for. A state record names no pod, because anyone who can read the repository can read it. */

@@ -4,7 +4,9 @@ import { haveDifferentEtcdMinors } from '#core/fleet/upgrade/upgrade-path.js';
 import type { Step } from '#core/operations/step.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { type Known, valueOr } from '#core/state/observed/known.js';
+import { isAmong } from '#core/state/observed/last-applied-record.js';
 import { type HostProbes, measured } from '#core/state/observed/preflight-evidence.js';
+import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { findCommonCommands } from '#core/state/role-change/agent-commands.js';
 import type { ConfigProblem } from '#core/state/role-change/config-problem.js';
 import { checkCriticalFlags } from '#core/state/role-change/critical-flags.js';
@@ -137,8 +139,11 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   if (versions.every((version) => version === installed)) return result('pass', [name], evidence);
   const minorOf = (version: string): number => parseK3sVersion(version)?.minor ?? Number.NaN;
   const lags = versions.map((version) => minorOf(version) - minorOf(installed));
+  // The first server of an upgrade is ahead of the others in any case, so it may also rejoin on the new release.
+  const { active, target } = currentMaintenance(scope.facts) ?? {};
+  const minLag = active?.host === name && isAmong(installed, target) ? -1 : 0;
   // A playbook that has missed a server can leave it two minor releases behind. Matching the others is then not enough.
-  const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
+  const isAllowed = lags.some((lag) => lag >= minLag && lag <= maxLag) && !lags.some((lag) => lag < -1);
   // etcd rejects an older member, and a newer one may fail to join (k3s issue 13271).
   const joinsEtcd = scope.joining.some((host) => host.name === name);
   const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => haveDifferentEtcdMinors(version, installed));

@@ -115,9 +115,10 @@ function findHostsLeftToApply({ intent }: ClusterState, refusal: Refusal): reado
   const { code, hosts, causedBy, remedy } = refusal;
   const action = remedy?.actions[0];
   if (action?.kind !== 'apply') return null;
-  if (isNodeOperation(intent)) return code === 'pending-change' || code === 'adoption' ? hosts : null;
+  if (isNodeOperation(intent) && (code === 'pending-change' || code === 'adoption')) return hosts;
   // An option may lift the very refusal that a plain apply would meet, so the forecast says nothing about such advice.
   if (action.forceUnreachable || action.rollout) return null;
+  if (isNodeOperation(intent)) return code === 'maintenance-pending' ? null : hosts;
   // A rejoin changes only its own server, so it leaves another server that is in its way to an apply.
   return rejoinTarget(intent) !== null && causedBy !== undefined ? [causedBy] : null;
 }

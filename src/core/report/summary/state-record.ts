@@ -18,6 +18,11 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
       'The apply of this merge is refused, but the repair may need its edit.',
       'Merge it only if it follows the advice below.',
     ];
+  if (clusters.some(({ basis }) => basis?.record?.awaitsUpgrade))
+    return [
+      'The nodes do not run the k3s release that was merged last.',
+      `Unless its apply is about to start, run ${commandFor('apply')}. Then re-run this check.`,
+    ];
   const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
   if (waiting !== undefined) {
     const { awaited: hosts = [], areUnreachable } = waiting.basis?.record ?? {};

@@ -3,7 +3,7 @@
 // newest one with a green run. Without any run, it is only known that an invalid inventory has not been applied.
 
 import { type EarlierRun, inferOutcome, type ListEarlierRuns } from '#adapters/github/earlier-runs.js';
-import { isRecordOf, withHostNames } from '#adapters/github/state-record.js';
+import { isRecordOf, type StoredRecord, withHostNames } from '#adapters/github/state-record.js';
 import type { Cluster } from '#core/fleet/fleet.js';
 import { isOlderThan } from '#core/fleet/k3s-version.js';
 import { changesHosts } from '#core/operations/command-properties.js';
@@ -11,6 +11,7 @@ import { findClusterAtBase } from '#core/plan/inputs/plan-inputs.js';
 import type { OffBranchCommit } from '#core/plan/plan.js';
 import type { Desired } from '#core/state/desired.js';
 import type { RecordedState } from '#core/state/state-record.js';
+import { namesOf } from '#core/text/lists.js';
 import type { Fleets } from '#engine/revisions/read-fleets.js';
 import type { CommandContext } from '../invocation/context.js';
 
@@ -49,7 +50,8 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
   const found = await searchRuns(context, io.listEarlierRuns, desired, commits.slice(0, MAX_COMMITS));
   if (found === null) return { ...NO_APPLIES, isUnknown: true };
-  const { runsOf, recorded, green } = found;
+  const { runsOf, green } = found;
+  const recorded = found.recorded && (await readRecord(found.recorded, desired, context, tip));
 
   const known = green ?? recorded?.applied;
   // A terminal may have applied a commit of another branch. The runs of this branch then say nothing about the hosts.
@@ -97,10 +99,29 @@ function listUnrecordedRuns(runs: readonly EarlierRun[], recorded: RecordedState
   });
 }
 
+/** The merge may retry the removal of a host that neither commit of the pull request lists, but the applied one does. */
+async function readRecord(
+  stored: TimedRecord,
+  { cluster, hosts }: Desired,
+  { fleets, repository }: CommandContext,
+  tip: string,
+): Promise<RecordedState> {
+  const { applied, takenAt } = stored;
+  const isBehind =
+    applied !== null &&
+    (await repository.isAncestor(applied, tip)) === 'yes' &&
+    (await fleets.changedFilesAt(applied, tip)).length > 0;
+  const earlier = isBehind ? findClusterAtBase((await fleets.at(applied)).fleet, cluster, fleets.head) : null;
+  const names = namesOf([...hosts.map(({ host }) => host), ...(earlier?.hosts ?? [])]);
+  return { ...withHostNames(stored, names), takenAt, readAt: Date.now() };
+}
+
+type TimedRecord = StoredRecord & Pick<RecordedState, 'takenAt'>;
+
 interface Search {
   /** The commits that have been read. */
   readonly runsOf: Map<string, readonly EarlierRun[]>;
-  recorded?: RecordedState | undefined;
+  recorded?: TimedRecord | undefined;
   /** The newest commit with a green run, unless a record of the same or a later commit names the applied one. */
   green?: string;
 }
@@ -149,14 +170,12 @@ async function searchRuns(
 
 function findNewestRecord(
   runs: readonly EarlierRun[],
-  { cluster, base, hosts }: Desired,
-  newest: RecordedState | undefined,
-): RecordedState | undefined {
+  { cluster, base }: Desired,
+  newest: TimedRecord | undefined,
+): TimedRecord | undefined {
   for (const { records, time } of runs.toSorted((a, b) => b.time - a.time)) {
     const stored = records?.find((each) => isRecordOf(each, [cluster.name, base?.name ?? cluster.name]));
-    if (stored === undefined || time <= (newest?.takenAt ?? 0)) continue;
-    const names = hosts.map(({ host }) => host.name);
-    return { ...withHostNames(stored, names), takenAt: time, readAt: Date.now() };
+    if (stored !== undefined && time > (newest?.takenAt ?? 0)) return { ...stored, takenAt: time };
   }
   return newest;
 }

@@ -35,9 +35,20 @@ const UPGRADE = { kind: 'maintenance', mode: 'upgrade' } as const;
 /** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with, a record to finish or a version to refuse. */
 export function isUpgradeDue(facts: Facts): boolean {
   if (!isUpgradeSettingInEffect(facts.state.desired.cluster)) return false;
-  if (hasUnfinishedUpgrade(facts) || findServerNeedingRestore(facts) !== undefined) return true;
+  if (hasUnfinishedUpgrade(facts) || checkRevert(facts).length > 0) return true;
   if (findManualUpgrade(facts) !== undefined) return false;
   return facts.hosts.some((host) => runsOlderVersion(host) && !isLeftForLater(facts, host));
+}
+
+/**
+ * After the revert of a finished minor upgrade, no run can install the declared release. The next playbook run would, on
+ * a datastore that it may not read. A terminal only warns of that, but nobody reads the warnings of a merge.
+ */
+function checkRevert(facts: Facts): readonly Refusal[] {
+  const { observed, intent } = facts.state;
+  const server = observed.isLive && intent.workflow === undefined ? undefined : findServerNeedingRestore(facts);
+  const fault = server && explainNeedOfRestore(server, server.declaredVersion);
+  return fault ? refuse('preflight', server, `The preflight check upgrade-path failed. ${fault}`) : [];
 }
 
 /** The intent of the upgrade of these clusters, from that of the apply which precedes it. */
@@ -74,10 +85,8 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
     const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
     return needsOperator ? [describeUnfinished(facts, record)] : [];
   }
-  // No run can install the declared release, but the next playbook run would, on a datastore that it may not read.
-  const server = findServerNeedingRestore(facts);
-  const restore = server && explainNeedOfRestore(server, server.declaredVersion);
-  if (restore) return refuse('preflight', server, `The preflight check upgrade-path failed. ${restore}`);
+  const revert = checkRevert(facts);
+  if (revert.length > 0) return revert;
   const [first, ...others] = halted;
   if (first === undefined) return [];
   const cause = `The upgrade to ${formatTarget(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;

@@ -1,0 +1,180 @@
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { Job, JobOptions } from '../../docs/on-github.js';
+import { propertyRuns } from '../../helpers/property-runs.js';
+import { withMachine } from '../../model/fleet.js';
+import { HINDRANCES } from '../../model/hindering-pods.js';
+import { StatefulPods } from '../../model/stateful-pods.js';
+import type { Form } from '../../workstation/init/workflow/workflow-inputs.js';
+import { isGreen, MINOR, NEXT_MINOR, OLD, PATCH, textOf, upgradingOwner } from './upgrading-owner.js';
+
+// The advice of a report on an upgrade is followed to its end, from the text of the check run alone.
+
+const SLOW = { timeout: 600_000 };
+const everyNode = (version: string) => Array(5).fill(version);
+
+/** As pkg/etcd/etcd.go of k3s words it. */
+const NO_MEMBER =
+  'level=info msg="Failed to test etcd connection: this server is not a member of the etcd cluster. Found [mini2-1=https://100.64.0.2:2380], expect: mini2-1=https://100.64.0.9:2380"';
+
+/** The server's next container gets another address, so k3s works there again only after a rejoin. */
+function losingMembership(host: string, pods: JobOptions = {}): JobOptions {
+  let phase: 'before' | 'lost' | 'rejoined' = 'before';
+  return {
+    ...pods,
+    readLog: (name) =>
+      name === host && phase === 'lost'
+        ? ['level=error msg="Sending HTTP 503"', NO_MEMBER]
+        : ['no space left on device'],
+    beforeStep(before, step) {
+      const state = pods.beforeStep?.(before, step) ?? before;
+      const next = { 'restart-service': phase === 'before' && 'lost', 'set-datastore-aside': 'rejoined' }[step.action];
+      if (step.host !== host || !next) return state;
+      phase = next;
+      return withMachine(state, host, { crashes: phase === 'lost' ? 'server' : null });
+    },
+  };
+}
+
+const toForm = (fields: string): Form =>
+  Object.fromEntries(
+    fields.split(', ').map((field) => field.split(': ').map((word) => (word === 'true' ? true : word))),
+  );
+
+interface Offer {
+  /** The version to merge first. */
+  readonly version?: string;
+  readonly forms: readonly Form[];
+}
+
+/** Each sentence that names manual runs, or a release for the whole cluster, is one offer. */
+function readOffers(job: Job): readonly Offer[] {
+  return textOf(job)
+    .split(/(?<=[.:])\s+(?=[A-Z(-])/)
+    .flatMap((sentence): Offer | [] => {
+      const runs = sentence.matchAll(/(?:(\S+: \S+) in the workflow's form|the workflow) \((.*?)\)/g);
+      const forms = [...runs].map(([, field, fields]) => toForm(field ? `${fields}, ${field}` : fields));
+      const [, exact, minor] = /(?:eclare|Keep|Upgrade to) (?:(v[\d.]+[+-]k3s\d)|(v1\.\d+) first)/.exec(sentence) ?? [];
+      const version = exact?.replace('-', '+') ?? (minor && `${minor}.4+k3s1`);
+      // These need a repair by hand, or an edit for single hosts.
+      if (/fix that|fixed the|later release that|only \(as the host variable/.test(sentence)) return [];
+      return forms.length > 0 || version ? { version, forms } : [];
+    });
+}
+
+describe.each([true, false])('a server that is no longer a member after its upgrade (Macs: %s)', SLOW, (macs) => {
+  test.each([PATCH, MINOR])('to %s gets a rejoin, and the upgrade continues', async (release) => {
+    const [owner, options] = [await upgradingOwner({ macs }), losingMembership('mini2')];
+    const { apply } = await owner.merge(owner.declare(release), options);
+    const reports = [apply, await owner.on.nightly(options), await owner.on.manual({ mode: 'status' }, options)];
+    const rejoin = { mode: 'rejoin', host: 'mini2' };
+    for (const report of reports) {
+      expect(readOffers(report)[0]?.forms[0], textOf(report)).toEqual(rejoin);
+      expect(textOf(report)).not.toMatch(/give this release up|at fault|fix that|damaged/i);
+    }
+    for (const form of readOffers(apply)[0].forms) {
+      const run = await owner.on.manual(form, options);
+      expect(isGreen(run), textOf(run)).toBe(true);
+    }
+    expect(owner.running()).toEqual(everyNode(release));
+    expect((await owner.on.nightly(options)).check.title).toMatch(/^Nothing to do/);
+  });
+});
+
+describe('a version', SLOW, () => {
+  test.each(['no run', 'a nightly check', 'a run that is still at work'])(
+    'is checked from the release that the nodes run, after %s',
+    async (history) => {
+      const owner = await upgradingOwner({ macs: false });
+      if (history === 'a nightly check') await owner.on.nightly();
+      if (history.endsWith('at work')) {
+        const { check } = await owner.push(owner.declare(PATCH));
+        Object.assign(check, { status: 'in_progress', conclusion: null, completedAt: null });
+        check.history.splice(1);
+      }
+      await owner.on.propose('first', owner.declare(MINOR));
+      owner.on.mergeWithoutJob('first', 'squash');
+      const red = await owner.on.propose('second', owner.declare(NEXT_MINOR));
+      expect([isGreen(red), textOf(red)]).toEqual([false, expect.stringContaining('skips a minor release')]);
+
+      await owner.on.manual(readOffers(red)[0].forms[0]);
+      expect(isGreen(await owner.on.pullRequest('second'))).toBe(true);
+      expect([isGreen(await owner.on.merge('second')), owner.running()]).toEqual([true, everyNode(NEXT_MINOR)]);
+    },
+  );
+
+  test('cannot be reverted after a finished minor upgrade, and no report offers an override for that', async () => {
+    const owner = await upgradingOwner({ macs: false });
+    await owner.merge(owner.declare(MINOR));
+    const { plan, apply } = await owner.merge(owner.declare(OLD));
+    for (const job of [plan, apply, await owner.on.manual({ mode: 'upgrade' })]) {
+      expect([isGreen(job), textOf(job)]).toEqual([false, expect.stringContaining(`Keep ${MINOR}`)]);
+      expect(textOf(job)).not.toContain('ignore-preflight');
+    }
+    const again = await owner.merge(owner.declare(MINOR));
+    expect([isGreen(again.plan), isGreen(again.apply), again.apply.restarted]).toEqual([true, true, []]);
+  });
+});
+
+test('no override is offered beside a failure that has none', SLOW, async () => {
+  const [owner, pods] = [await upgradingOwner(), new StatefulPods()];
+  pods.guarded('web', 'mini3', 'strict');
+  pods.onLonghorn('archive', 'mini4');
+  const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+  expect(textOf(apply)).toMatch(/disruption-budgets failed.*maxUnavailable: 1\..*No override lifts this/s);
+  expect(textOf(apply)).not.toContain('ignore-preflight');
+});
+
+// FLEET_ROLE_RUNS=N plays the seeds 1 to N.
+const seeds = Array.from({ length: propertyRuns(8) }, (_, index) => index + 1);
+const stories = fc.record({
+  workloads: fc.array(
+    fc.tuple(fc.constantFrom(...Object.keys(HINDRANCES)), fc.constantFrom('mini2', 'mini3', 'mini5')),
+    {
+      maxLength: 2,
+    },
+  ),
+  release: fc.constantFrom(PATCH, PATCH, MINOR, NEXT_MINOR),
+  fault: fc.constantFrom('none', 'membership', 'crash', 'revert'),
+  reader: fc.constantFrom('merge', 'merge', 'nightly', 'status'),
+  picks: fc.array(fc.nat(11), { minLength: 8, maxLength: 8 }),
+});
+
+/** The title has the verdict, and the next line the first cause. What the run has done before does not count. */
+const causeOf = (job: Job): string =>
+  textOf(job)
+    .split('\n', 2)
+    .join(' ')
+    .replace(/Partly done.*?\. |\(http.*?\)/g, '');
+
+test.each(seeds)('each printed command ends green or names a new cause: seed %i', SLOW, async (seed) => {
+  const [story] = await fc.sample(stories, { seed, numRuns: 1, plugins: [fc.unbiased()] });
+  const [owner, pods] = [await upgradingOwner({ macs: seed % 3 !== 0 }), new StatefulPods()];
+  for (const [index, [hindrance, node]] of story.workloads.entries()) HINDRANCES[hindrance](pods, node, `app${index}`);
+  const options = story.fault === 'membership' ? losingMembership('mini3', pods.options) : pods.options;
+  if (story.fault === 'crash') owner.breakRelease(story.release);
+  const merge = async (version: string) =>
+    (await owner.merge(() => [owner.declare(version)(), owner.unrelated()], options)).apply;
+
+  let report: Job = await merge(story.release);
+  if (story.fault === 'revert') report = await merge(OLD);
+  if (story.reader === 'nightly') report = await owner.on.nightly(options);
+  if (story.reader === 'status') report = await owner.on.manual({ mode: 'status' }, options);
+  const [history, causes] = [[JSON.stringify(story), textOf(report)], [causeOf(report)]];
+  for (const pick of story.picks) {
+    const offers = readOffers(report);
+    if (offers.length === 0) return;
+    const { version, forms } = offers[pick % offers.length];
+    history.push(`Following ${JSON.stringify({ version, forms })}`);
+    if (version !== undefined) report = await merge(version);
+    for (const form of forms) {
+      report = await owner.on.manual(form, options);
+      if (!isGreen(report)) break;
+    }
+    history.push(textOf(report));
+    if (isGreen(report)) return;
+    expect(causes, history.join('\n\n')).not.toContain(causeOf(report));
+    causes.push(causeOf(report));
+  }
+  expect.fail(`The advice does not end:\n${history.join('\n\n')}`);
+});

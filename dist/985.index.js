@@ -1489,11 +1489,11 @@ function renderIssue(report, docs, closing) {
     return { title, body: (0,formats_markdown/* toMarkdown */.l6)(blocks, formats_markdown/* LIMITS */.b1.issue, docs, sourceOf(report)) };
 }
 async function publishFailure({ cause, fix }, destinations) {
-    const { checkRun, logger, docs } = destinations;
+    const { checkRun, logger, docs, stateRecords: text } = destinations;
     const blocks = [{ kind: 'text', lines: [cause, ...(fix === null ? [] : [fix])] }];
     const title = fitTitle((0,text_sentences/* firstSentence */.qi)(cause));
     const output = { title, summary: (0,formats_markdown/* toMarkdown */.l6)(omitTitle(blocks, title), formats_markdown/* LIMITS */.b1.checkRun, docs) };
-    await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
+    await checkRun?.close({ output: text ? { ...output, text } : output, annotations: [], conclusion: 'failure' });
     const outputs = {
         ...EMPTY_OUTPUTS,
         result: 'failed',
@@ -1795,14 +1795,14 @@ function unreviewed(reason) {
 const RECORDS = /^<!-- fleet-role state v1 (\[.*\]) -->$/;
 const findBlocker = (0,_core_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_0__/* .createHostBlockerCheck */ .H)('access', 'installation', 'machine', 'node', 'files', 'datastore');
 const idOf = (name) => (0,_hashes_js__WEBPACK_IMPORTED_MODULE_5__/* .shortHash */ .B)(name).slice(0, 10);
-function formatStateRecords(states, { plan }) {
+function formatStateRecords(states, report) {
     const stored = [...states].flatMap((state) => {
         const facts = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .Facts */ .A(state);
         const record = (0,_core_state_state_record_js__WEBPACK_IMPORTED_MODULE_4__/* .recordState */ .D)(facts, (host) => findBlocker(facts, host) !== null);
         if (record === null)
             return [];
         const { name } = state.desired.cluster;
-        const refusals = plan.clusters.flatMap((each) => (each.cluster.name === name ? each.refusals : []));
+        const { refusals = [] } = report?.plan.clusters.find(({ cluster }) => cluster.name === name) ?? {};
         const nodes = [...Map.groupBy(record.nodes, ([, node]) => JSON.stringify(node))].map(([node, group]) => ({
             ...JSON.parse(node),
             hosts: group.map(([host]) => idOf(host)).join(),
@@ -1909,6 +1909,7 @@ const AGENT_PODS = 'agent/fleet-role-agent-pods';
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   O4: () => (/* binding */ findLikeliestLine),
+/* harmony export */   VH: () => (/* binding */ NO_MEMBERSHIP),
 /* harmony export */   pp: () => (/* binding */ relevantLines),
 /* harmony export */   x6: () => (/* binding */ readLog)
 /* harmony export */ });
@@ -1921,9 +1922,11 @@ const AGENT_PODS = 'agent/fleet-role-agent-pods';
 
 
 const MAX_LINES = 5;
+const NO_MEMBERSHIP = /this server is not a member of the etcd cluster/;
 const KINDS = [
     /fleet-role: |Shutdown request received: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
     /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
+    NO_MEMBERSHIP,
     /(?:level=error|^ERRO)(?!.*runtime core not ready)/,
     /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
     /^E\d{4} |"level":"error"/,
@@ -4230,6 +4233,58 @@ function adviseSurplusVoter(facts, host) {
 
 /***/ }),
 
+/***/ 80189:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   PT: () => (/* binding */ isHeldBack),
+/* harmony export */   oM: () => (/* binding */ findBlockedRestarts),
+/* harmony export */   we: () => (/* binding */ withoutRestart)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13950);
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85881);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38668);
+
+
+
+
+
+function awaitsRestart(facts, { code, hosts }) {
+    if (code === 'maintenance-pending')
+        return !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUpgradeFailed */ .au)(facts);
+    if (code !== 'version-differs')
+        return ['restart-pending', 'guards-not-in-force', 'settings-outdated'].includes(code);
+    return hosts
+        .flatMap((name) => facts.host(name) ?? [])
+        .every((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, host.declaredVersion));
+}
+function findBlockedRestarts(facts, reported) {
+    const isAutomatic = (0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(facts.state.desired.cluster);
+    const waiting = new Set(reported.filter((each) => awaitsRestart(facts, each)).flatMap(({ hosts }) => hosts));
+    const failures = (facts.state.observed.forecast?.failedChecks ?? []).filter(({ change, hosts }) => {
+        if (change === 'restart')
+            return isAutomatic || hosts.some((name) => waiting.has(name));
+        return change === 'upgrade' && isAutomatic;
+    });
+    return [...new Map(failures.map((each) => [each.evidence, each])).values()].map(({ code, hosts, evidence, fix }) => {
+        const cause = `The preflight check ${code} would refuse the next ${isAutomatic ? 'upgrade' : 'restart or upgrade'}.`;
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`${cause} ${evidence}`, fix), hosts };
+    });
+}
+function isHeldBack(facts, work, blocked) {
+    const isUpgrade = work.code === 'version-differs' || work.code === 'maintenance-pending';
+    const concerns = ({ hosts }) => hosts.length === 0 ? isUpgrade : hosts.some((name) => work.hosts.includes(name));
+    return blocked.some(concerns) && awaitsRestart(facts, work);
+}
+function withoutRestart({ cause, text }) {
+    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(cause ?? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .firstSentence */ .qi)(text));
+}
+
+
+/***/ }),
+
 /***/ 21405:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -5047,7 +5102,7 @@ function describeFix(facts, hosts) {
 
 /***/ }),
 
-/***/ 43578:
+/***/ 60572:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -5363,88 +5418,8 @@ const noToken = (_facts, { name, runningRole, current }) => {
 var installation = __webpack_require__(83966);
 // EXTERNAL MODULE: ./lib/core/diagnosis/host/role.js
 var role = __webpack_require__(17634);
-// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
-var progress = __webpack_require__(32491);
-// EXTERNAL MODULE: ./lib/core/text/code-spans.js
-var code_spans = __webpack_require__(50954);
-// EXTERNAL MODULE: ./lib/core/diagnosis/outage/lost-quorum.js
-var lost_quorum = __webpack_require__(66729);
-;// CONCATENATED MODULE: ./lib/core/diagnosis/host/service.js
-
-
-
-
-
-
-
-const mayRejoin = (host) => host.isMember && !host.isHealthyVoter;
-function referToLog(host, cause, text) {
-    const fix = (0,advice/* advise */.TH)(text, (0,host_commands/* readLog */.x6)(host));
-    return { cause, fix: mayRejoin(host) ? (0,advice/* withFallback */.hv)(fix, (0,remedy/* rejoin */.AH)(host.name)) : fix };
-}
-const stopped = (_facts, host) => {
-    const { name, role } = host.host;
-    if (host.isUp(role))
-        return null;
-    if (role === 'agent' && host.current?.roleFile === 'server')
-        return (0,finding/* finding */.gk)(`${name} is still set up as a server.`, 'To make it an agent, run this before your playbook:', remedy/* APPLY */.pJ);
-    const isHeld = host.service(role)?.state === 'held';
-    const cause = isHeld ? `The guards keep k3s from starting on ${name}.` : `k3s is stopped on ${name}.`;
-    return (0,finding/* finding */.gk)(cause, 'To start it, run:', (0,host_commands/* startService */.iL)(host, role));
-};
-const crashLooping = (facts, host) => {
-    const { name, exitLine } = host;
-    if (!host.keepsExiting)
-        return null;
-    const ifDamaged = mayRejoin(host) ? `. If the log shows a damaged datastore, run ${(0,remedy/* quoteCommands */.PH)((0,remedy/* rejoin */.AH)(name))}` : '';
-    const hint = (0,progress/* listTriedReleases */.JG)(facts, host).length > 0 ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(facts, [host], host.host.role);
-    const cause = `k3s keeps exiting on ${name}.`;
-    if (exitLine === null)
-        return referToLog(host, cause, `${hint}Fix the error in its log${ifDamaged && `${ifDamaged}. To read the log`}:`);
-    return referToLog(host, `${cause} It ${(0,code_spans/* quoteLogLine */.zH)(exitLine)}.`, `Fix the cause${ifDamaged}. ${hint}${host_commands/* FOR_MORE_LOG */.Fo}`);
-};
-const starting = (_facts, host) => {
-    const { name, role, nodeName } = host.host;
-    if (host.service(role)?.state !== 'starting')
-        return null;
-    const cause = `k3s has not finished starting on ${name}.`;
-    const nameMayBeInUse = role === 'agent' && host.node?.ready === true && host.node.acceptsPassword === undefined;
-    if (!nameMayBeInUse)
-        return referToLog(host, cause, 'If that persists, fix the error in its log:');
-    const text = `Its Node is Ready. If the problem persists, check whether another machine runs as node ${nodeName}. If ` +
-        'so, rename one of the two machines and restart k3s there. Otherwise, fix the error in the log:';
-    return { cause, fix: (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text, (0,host_commands/* readLog */.x6)(host)), { kind: 'manual' }) };
-};
-const learner = (_facts, host) => {
-    if (!host.isLearner)
-        return null;
-    const fix = 'If it does not become a voter within a few minutes, fix the error in its log:';
-    return (0,finding/* finding */.gk)(`${host.name} is an etcd learner.`, fix, (0,host_commands/* readLog */.x6)(host));
-};
-const notVoter = (_facts, host) => {
-    if (host.desiredRole !== 'server' || host.member === 'voter' || host.isOnSqlite)
-        return null;
-    return { cause: `${host.name} is declared as a server, but is not an etcd voter.`, fix: (0,host_commands/* adviseLog */.JE)(host) };
-};
-const apiNotReady = ({ state }, host) => {
-    const { name } = host;
-    if (host.desiredRole !== 'server' || host.isApiReady)
-        return null;
-    if (host.unknownReadiness !== null)
-        return { cause: `The API server on ${name} did not answer in time.`, fix: finding/* RETRY_LATER */.C };
-    if (host.member !== 'voter' || state.observed.servers.get(name)?.kubectlError)
-        return { cause: `The API server on ${name} is not ready.`, fix: (0,host_commands/* adviseLog */.JE)(host) };
-    return referToLog(host, `${name} is an etcd voter, but its API server is not ready.`, 'If k3s has just started, wait a minute. ' +
-        `If its datastore is damaged, run ${(0,remedy/* quoteCommands */.PH)((0,remedy/* rejoin */.AH)(name))}. Otherwise, fix the error in its log:`);
-};
-const nodeNotReady = (_facts, host) => {
-    const { name, node } = host;
-    if (node?.ready)
-        return null;
-    const cause = `The Node of ${name} is not ${node === null ? 'registered' : 'Ready'}.`;
-    return (0,finding/* finding */.gk)(cause, 'Fix the error in its log:', (0,host_commands/* readLog */.x6)(host));
-};
-
+// EXTERNAL MODULE: ./lib/core/diagnosis/host/service.js
+var service = __webpack_require__(29395);
 // EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
 var maintenance_progress = __webpack_require__(22872);
 ;// CONCATENATED MODULE: ./lib/core/diagnosis/host/unfinished-work.js
@@ -5671,13 +5646,13 @@ const HOST_DETECTORS = {
     'outdated-join-url': outdatedJoinUrl,
     'no-token': noToken,
     'certificate-expired': certificateExpired,
-    'crash-looping': crashLooping,
-    starting: starting,
-    stopped: stopped,
-    learner: learner,
-    'not-voter': notVoter,
-    'api-not-ready': apiNotReady,
-    'node-not-ready': nodeNotReady,
+    'crash-looping': service/* crashLooping */.YA,
+    starting: service/* starting */.D1,
+    stopped: service/* stopped */.ce,
+    learner: service/* learner */.GJ,
+    'not-voter': service/* notVoter */.um,
+    'api-not-ready': service/* apiNotReady */.Xs,
+    'node-not-ready': service/* nodeNotReady */.xM,
     'role-file-differs': roleFileDiffers,
     'removal-requested': removalRequested,
     'left-cordoned': leftCordoned,
@@ -6258,6 +6233,107 @@ const datastoreLost = (facts, host) => {
         return null;
     const cause = `The datastore of ${host.name} is ${host.hasServerData ? 'stale' : 'missing'}.`;
     return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To replace its etcd member, run:', (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .rejoin */ .AH)(host.name));
+};
+
+
+/***/ }),
+
+/***/ 29395:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   D1: () => (/* binding */ starting),
+/* harmony export */   GJ: () => (/* binding */ learner),
+/* harmony export */   Xs: () => (/* binding */ apiNotReady),
+/* harmony export */   YA: () => (/* binding */ crashLooping),
+/* harmony export */   ce: () => (/* binding */ stopped),
+/* harmony export */   nc: () => (/* binding */ describeStaleMember),
+/* harmony export */   um: () => (/* binding */ notVoter),
+/* harmony export */   xM: () => (/* binding */ nodeNotReady)
+/* harmony export */ });
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(85881);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_code_spans_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50954);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95485);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38668);
+/* harmony import */ var _outage_lost_quorum_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(66729);
+
+
+
+
+
+
+
+const mayRejoin = (host) => host.isMember && !host.isHealthyVoter;
+const describeStaleMember = ({ name }) => `k3s logs that ${name} is no longer an etcd member, as happens when its address changes.`;
+function referToLog(host, cause, text) {
+    if (host.hasStaleMember)
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`${cause} ${describeStaleMember(host)}`, 'To replace its member, run:', (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .rejoin */ .AH)(host.name));
+    const fix = (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .readLog */ .x6)(host));
+    return { cause, fix: mayRejoin(host) ? (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)(fix, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .rejoin */ .AH)(host.name)) : fix };
+}
+const stopped = (_facts, host) => {
+    const { name, role } = host.host;
+    if (host.isUp(role))
+        return null;
+    if (role === 'agent' && host.current?.roleFile === 'server')
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`${name} is still set up as a server.`, 'To make it an agent, run this before your playbook:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ);
+    const isHeld = host.service(role)?.state === 'held';
+    const cause = isHeld ? `The guards keep k3s from starting on ${name}.` : `k3s is stopped on ${name}.`;
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(cause, 'To start it, run:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .startService */ .iL)(host, role));
+};
+const crashLooping = (facts, host) => {
+    const { name, exitLine } = host;
+    if (!host.keepsExiting)
+        return null;
+    const ifDamaged = mayRejoin(host) ? `. If the log shows a damaged datastore, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .rejoin */ .AH)(name))}` : '';
+    const hint = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listTriedReleases */ .JG)(facts, host).length > 0 ? '' : (0,_outage_lost_quorum_js__WEBPACK_IMPORTED_MODULE_5__/* .suggestFailedUpgrade */ .oV)(facts, [host], host.host.role);
+    const cause = `k3s keeps exiting on ${name}.`;
+    if (exitLine === null)
+        return referToLog(host, cause, `${hint}Fix the error in its log${ifDamaged && `${ifDamaged}. To read the log`}:`);
+    return referToLog(host, `${cause} It ${(0,_core_text_code_spans_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteLogLine */ .zH)(exitLine)}.`, `Fix the cause${ifDamaged}. ${hint}${_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .FOR_MORE_LOG */ .Fo}`);
+};
+const starting = (_facts, host) => {
+    const { name, role, nodeName } = host.host;
+    if (host.service(role)?.state !== 'starting')
+        return null;
+    const cause = `k3s has not finished starting on ${name}.`;
+    const nameMayBeInUse = role === 'agent' && host.node?.ready === true && host.node.acceptsPassword === undefined;
+    if (!nameMayBeInUse)
+        return referToLog(host, cause, 'If that persists, fix the error in its log:');
+    const text = `Its Node is Ready. If the problem persists, check whether another machine runs as node ${nodeName}. If ` +
+        'so, rename one of the two machines and restart k3s there. Otherwise, fix the error in the log:';
+    return { cause, fix: (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .readLog */ .x6)(host)), { kind: 'manual' }) };
+};
+const learner = (_facts, host) => {
+    if (!host.isLearner)
+        return null;
+    const fix = 'If it does not become a voter within a few minutes, fix the error in its log:';
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`${host.name} is an etcd learner.`, fix, (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .readLog */ .x6)(host));
+};
+const notVoter = (_facts, host) => {
+    if (host.desiredRole !== 'server' || host.member === 'voter' || host.isOnSqlite)
+        return null;
+    return { cause: `${host.name} is declared as a server, but is not an etcd voter.`, fix: (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseLog */ .JE)(host) };
+};
+const apiNotReady = ({ state }, host) => {
+    const { name } = host;
+    if (host.desiredRole !== 'server' || host.isApiReady)
+        return null;
+    if (host.unknownReadiness !== null)
+        return { cause: `The API server on ${name} did not answer in time.`, fix: _finding_js__WEBPACK_IMPORTED_MODULE_4__/* .RETRY_LATER */ .C };
+    if (host.member !== 'voter' || state.observed.servers.get(name)?.kubectlError)
+        return { cause: `The API server on ${name} is not ready.`, fix: (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseLog */ .JE)(host) };
+    return referToLog(host, `${name} is an etcd voter, but its API server is not ready.`, 'If k3s has just started, wait a minute. ' +
+        `If its datastore is damaged, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .rejoin */ .AH)(name))}. Otherwise, fix the error in its log:`);
+};
+const nodeNotReady = (_facts, host) => {
+    const { name, node } = host;
+    if (node?.ready)
+        return null;
+    const cause = `The Node of ${name} is not ${node === null ? 'registered' : 'Ready'}.`;
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(cause, 'Fix the error in its log:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .readLog */ .x6)(host));
 };
 
 
@@ -7552,7 +7628,7 @@ function dependsOnCommit({ remedy, shown }) {
 /* harmony import */ var _core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32541);
 /* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
 /* harmony import */ var _cluster_unfinished_migration_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(92134);
-/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43578);
+/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(60572);
 /* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38668);
 
 
@@ -7676,7 +7752,8 @@ function findClusterBlockers(facts, concern) {
 /* harmony export */   Nt: () => (/* binding */ isUnapplied),
 /* harmony export */   P4: () => (/* binding */ failsDriftCheck),
 /* harmony export */   jq: () => (/* binding */ buildDriftNotes),
-/* harmony export */   kU: () => (/* binding */ rateDrift)
+/* harmony export */   kU: () => (/* binding */ rateDrift),
+/* harmony export */   lR: () => (/* binding */ withBlockedRestarts)
 /* harmony export */ });
 /* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(85881);
 /* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35566);
@@ -7684,16 +7761,18 @@ function findClusterBlockers(facts, concern) {
 /* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58523);
 /* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14717);
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8345);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(35498);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(84957);
-/* harmony import */ var _cluster_no_login_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(36941);
-/* harmony import */ var _cluster_settings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(69695);
-/* harmony import */ var _cluster_versions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(53411);
-/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(40299);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38668);
-/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(28469);
-/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(90553);
-/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(53017);
+/* harmony import */ var _cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80189);
+/* harmony import */ var _cluster_no_login_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(36941);
+/* harmony import */ var _cluster_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69695);
+/* harmony import */ var _cluster_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(53411);
+/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(40299);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38668);
+/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28469);
+/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90553);
+/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(53017);
+
 
 
 
@@ -7730,16 +7809,21 @@ function withSituation({ refusals, notes }, situation) {
         notes: [situationNote, ...otherNotes.map((note) => deferToSituation(note, situation))],
     };
 }
+function withBlockedRestarts(facts, notes) {
+    const blocked = (0,_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .findBlockedRestarts */ .oM)(facts, notes);
+    const reduce = (note) => (0,_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .isHeldBack */ .PT)(facts, note, blocked) ? { ...note, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .withoutRestart */ .we)((0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(note))) } : note;
+    return [...blocked.map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('preflight', each)), ...notes.map(reduce)];
+}
 const ROLLOUT_NOTES = ['restart-pending', 'guards-not-in-force'];
 function deferToSituation(notice, situation) {
     if (situation.kind !== 'stale-commit') {
         const isExplained = notice.hosts.some((name) => situation.hosts.includes(name)) || ROLLOUT_NOTES.includes(notice.code);
-        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .asSymptom */ .uQ)(notice, situation) : notice;
+        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .asSymptom */ .uQ)(notice, situation) : notice;
     }
     if (notice.code === 'base-unreadable')
-        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .asSymptom */ .uQ)(notice, situation);
+        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .asSymptom */ .uQ)(notice, situation);
     const advice = (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(notice);
-    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_14__/* .causeOnly */ .o0)(advice, situation)) } : notice;
+    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .causeOnly */ .o0)(advice, situation)) } : notice;
 }
 function rateDrift(facts, findings) {
     const { steps, refusals, notes, situation } = findings;
@@ -7749,7 +7833,7 @@ function rateDrift(facts, findings) {
         return rating('unknown');
     if (cluster.isEnabled !== true)
         return rating(differs ? 'error' : 'none');
-    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_12__/* .summarizeFailedVoters */ .G)(facts);
+    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_13__/* .summarizeFailedVoters */ .G)(facts);
     const isCheckRefused = refusals.some((refusal) => refusal.situation !== undefined);
     if (isCheckRefused && !failedVoters?.down)
         return rating('unknown');
@@ -7783,16 +7867,17 @@ function rateFailedVoters({ hasQuorum, down, text, names }) {
     return rating(down > 0 ? 'degraded' : 'error', text, names);
 }
 function describePendingWork(facts, notes) {
-    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .describeTakenOut */ .XJ)(facts, host)}.`);
+    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .describeTakenOut */ .XJ)(facts, host)}.`);
     for (const [work, group] of Map.groupBy(notes, ({ code }) => PENDING[code])) {
         if (work === undefined)
             continue;
         const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
-        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .formatList */ .ki)(names)}.`);
+        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .formatList */ .ki)(names)}.`);
     }
     return sentences;
 }
 const PENDING = {
+    preflight: 'The next restart or upgrade would be refused',
     'version-differs': 'k3s is not at the declared version',
     'settings-outdated': 'A declared k3s setting is not in effect',
     'restart-pending': 'A rollout is pending',
@@ -7803,7 +7888,7 @@ const PENDING = {
 };
 function rateWithoutApi(facts, { steps, refusals }) {
     const { expected, datastore } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts);
-    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
+    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
     const has = (wanted) => refusals.some(({ code }) => code === wanted);
     if (has('unfinished-migration'))
         return rating('outage', 'The migration to etcd did not finish.', servers);
@@ -7811,15 +7896,15 @@ function rateWithoutApi(facts, { steps, refusals }) {
         const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
         return rating('outage', `The Kubernetes API is down${cause}.`, servers);
     }
-    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_13__/* .listsNoServer */ .Gz)(facts))
+    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_14__/* .listsNoServer */ .Gz)(facts))
         return rating('unknown', 'fleet-role could not check for drift: no host in the inventory runs a server.');
-    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_7__/* .listHostsWithoutLogin */ .F)(facts));
+    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_8__/* .listHostsWithoutLogin */ .F)(facts));
     if (withoutLogin.length > 0)
-        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .formatList */ .ki)(withoutLogin)}.`);
+        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .formatList */ .ki)(withoutLogin)}.`);
     const unobserved = expected.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isObserved */ .XJ)(host));
     if (unobserved.length === 0)
         return rating(has('kubectl-failed') ? 'unknown' : 'error');
-    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .listOf */ .c3)(unobserved)}.`);
+    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .listOf */ .c3)(unobserved)}.`);
 }
 function isUnapplied({ code }) {
     return code === 'not-applied';
@@ -7831,18 +7916,18 @@ function buildDriftNotes(latest, commit, changed) {
     const { valid, problems } = latest.state.desired.cluster;
     const inventory = `The inventory at ${commit.slice(0, 12)}`;
     if (!valid) {
-        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
-        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
+        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
+        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
     }
     const differences = [
-        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .findAgentsAhead */ .$)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('version-skew', each)),
-        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .findVersionDifferences */ .U)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('version-differs', each)),
-        ...(0,_cluster_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .findOutdatedSettings */ .z)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('settings-outdated', each)),
+        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .findAgentsAhead */ .$)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('version-skew', each)),
+        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .findVersionDifferences */ .U)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('version-differs', each)),
+        ...(0,_cluster_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .findOutdatedSettings */ .z)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('settings-outdated', each)),
     ];
     if (changed.length === 0)
         return differences;
-    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
-    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_11__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed }), ...differences];
+    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed }), ...differences];
 }
 
 
@@ -7862,7 +7947,7 @@ function buildDriftNotes(latest, commit, changed) {
 /* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8345);
 /* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(46463);
 /* harmony import */ var _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41780);
-/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43578);
+/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(60572);
 /* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38668);
 /* harmony import */ var _status_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63080);
 
@@ -7983,7 +8068,7 @@ function checkCluster(facts) {
 /* harmony import */ var _core_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32541);
 /* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95485);
 /* harmony import */ var _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41780);
-/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43578);
+/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60572);
 /* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38668);
 
 
@@ -9681,7 +9766,7 @@ function versionEdits(edit) {
 }
 function upgradePathWarnings({ before, after, kept }, pairs, change) {
     const { from, to, hosts } = change;
-    if (from === null || to === null)
+    if (from === null || to === null || ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(to, from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(from, _k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .OLDEST_SUPPORTED */ .nq)))
         return [];
     const { file, line } = pairs[0]?.host.k3sVersion ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
     const context = {
@@ -14265,24 +14350,33 @@ function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }
         return [{ kind: 'downgrade', message, needsRestore: true }];
     }
     const faults = [];
+    const advice = () => adviseNextRelease(context.start ?? { version: from, hasEtcd }, to, context);
     if (toMinor > fromMinor + 1) {
-        const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. Upgrade to v1.${fromMinor + 1} first.`;
+        const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. ${advice()}`;
         faults.push({ kind: 'skipped-minor', message });
     }
-    const [start, end] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(to) ?? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(`${to}.0`)];
-    if (!hasEtcd || start === null || end === null)
-        return faults;
-    for (const boundary of ETCD_BOUNDARIES) {
-        const crossesBoundary = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(from, boundary.since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(end.text, boundary.since);
-        if (!crossesBoundary)
-            continue;
-        const stone = findMissedSteppingStone(start, boundary);
-        if (stone === null)
-            continue;
-        const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, context)}`;
+    for (const { etcd, requires, risk } of hasEtcd ? listMissedSteppingStones(from, to) : []) {
+        const message = `${from} to ${to} reaches etcd ${etcd} without passing through etcd ${requires}, so ${risk}. ${advice()}`;
         faults.push({ kind: 'etcd-stepping-stone', message });
     }
     return faults;
+}
+function adviseNextRelease({ version, hasEtcd }, to, context) {
+    const stone = hasEtcd ? listMissedSteppingStones(version, to)[0]?.stone : undefined;
+    const minor = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(version) ?? 0;
+    if (stone !== undefined && stone.minor <= minor + 1)
+        return adviseSteppingStone(stone.text, context);
+    return `Upgrade to v1.${minor + 1} first.`;
+}
+function listMissedSteppingStones(from, to) {
+    const [start, end] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(to) ?? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(`${to}.0`)];
+    if (start === null || end === null)
+        return [];
+    return ETCD_BOUNDARIES.flatMap((boundary) => {
+        const crossesBoundary = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(from, boundary.since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(end.text, boundary.since);
+        const stone = crossesBoundary ? findMissedSteppingStone(start, boundary) : null;
+        return stone === null ? [] : { ...boundary, stone };
+    });
 }
 function mayGoBackInPlace(from, to, hasEtcd) {
     const crossesEtcd = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(to, from) && haveDifferentEtcdMinors(from, to);
@@ -16713,6 +16807,7 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'settings-outdated',
     'version-skew',
     'bad-release',
+    'preflight',
 ]));
 const STATUS_CODES = (/* unused pure expression or super */ null && ([
     'api-unavailable',
@@ -16964,6 +17059,8 @@ __webpack_require__.d(__webpack_exports__, {
 var k3s_version = __webpack_require__(3126);
 // EXTERNAL MODULE: ./lib/core/preflight/evaluate.js
 var evaluate = __webpack_require__(98952);
+// EXTERNAL MODULE: ./lib/core/preflight/forecast.js
+var forecast = __webpack_require__(43974);
 // EXTERNAL MODULE: ./lib/core/preflight/restart/node-operations.js + 1 modules
 var node_operations = __webpack_require__(4335);
 // EXTERNAL MODULE: ./lib/core/preflight/scope.js + 2 modules
@@ -17041,8 +17138,14 @@ var simulate_run = __webpack_require__(33185);
 
 
 
+
 function planApplyAndUpgrade(input, intent) {
-    const apply = (0,make_plan/* makePlan */.Cs)(input, intent, null);
+    let apply = (0,make_plan/* makePlan */.Cs)(input, intent, null);
+    if (input.recorded !== undefined && !input.preview && apply.steps.length > 0) {
+        const scope = new preflight_scope/* Scope */.HG((0,make_plan/* startingState */.wC)(input, intent, null), apply);
+        const results = [...apply.preflight.results, ...(0,evaluate/* decideOutcomes */.M)(scope, (0,forecast/* checkRecord */.EQ)(scope, input.recorded))];
+        apply = (0,plan_plan/* withPreflight */.yi)(apply, { ran: false, results, waivedFor: scope.hostsAllowedToRepair });
+    }
     return (0,join_plans/* joinPlans */.x)(apply, forecastUpgrade(input, intent, null, apply));
 }
 function forecastUpgrade(input, intent, observed, apply) {
@@ -17057,7 +17160,9 @@ function forecastUpgrade(input, intent, observed, apply) {
         return null;
     const plan = (0,make_plan/* makePlan */.Cs)({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
     const scope = new preflight_scope/* Scope */.HG(state, plan);
-    const results = isOffline ? checkUpgradeOffline(scope, input.desired) : (0,node_operations/* checkNodeOperation */.a)(scope);
+    const results = isOffline
+        ? [...checkUpgradeOffline(scope, input.desired), ...(0,forecast/* checkRecord */.EQ)(scope, input.recorded)]
+        : (0,node_operations/* checkNodeOperation */.a)(scope);
     return (0,plan_plan/* withPreflight */.yi)(plan, { ran: false, results: (0,evaluate/* decideOutcomes */.M)(scope, results) });
 }
 function settle(end, input) {
@@ -17084,9 +17189,8 @@ function assumeVersions({ hosts, members, state }, { recorded }) {
     for (const { host, node, entry } of hosts) {
         if (node === null || node.version !== null)
             continue;
-        const before = state.observed.isLive
-            ? null
-            : (0,k3s_version/* parseK3sVersion */.$t)(recorded?.nodes.get(host.name)?.release ?? entry.before?.k3sVersion?.text ?? '');
+        const declared = (0,k3s_version/* oldestOf */.TW)([entry.before?.k3sVersion?.text ?? '', host.k3sVersion?.text ?? '']);
+        const before = state.observed.isLive ? null : (0,k3s_version/* parseK3sVersion */.$t)(recorded?.nodes.get(host.name)?.release ?? declared);
         nodes.set((0,host_to_node_mapping/* assumedNodeName */.kk)(host), { ...node, version: before?.text ?? host.k3sVersion?.text ?? null });
     }
     return { nodes: (0,known/* known */.eO)(nodes) };
@@ -19250,8 +19354,8 @@ var installation = __webpack_require__(83966);
 var orphaned_guards = __webpack_require__(93377);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unlisted.js
 var unlisted = __webpack_require__(41780);
-// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 8 modules
-var conditions = __webpack_require__(43578);
+// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 7 modules
+var conditions = __webpack_require__(60572);
 ;// CONCATENATED MODULE: ./lib/core/diagnosis/views/notes.js
 
 
@@ -19560,6 +19664,8 @@ var unfinished = __webpack_require__(63518);
 var host_pairs = __webpack_require__(65118);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/lost-hosts.js
 var lost_hosts = __webpack_require__(43628);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
 // EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
 var host_blockers = __webpack_require__(15977);
 ;// CONCATENATED MODULE: ./lib/core/plan/rules/offline.js
@@ -19569,8 +19675,26 @@ var host_blockers = __webpack_require__(15977);
 
 
 
-function offlineRefusals(state) {
-    return [...serverRenameRefusals(state), ...totalLossRefusals(state)];
+
+
+
+
+function offlineRefusals(state, record) {
+    return [...serverRenameRefusals(state), ...totalLossRefusals(state), ...swapRefusals(state, record)];
+}
+function swapRefusals({ desired }, record) {
+    if (!desired.cluster.isEnabled && !desired.base?.isEnabled)
+        return [];
+    if (record?.isSwapping) {
+        const message = `The cluster is locked, because ${role_controller/* THE_ROLE_CONTROLLER */.ww} has not finished a swap. To see how it can end, run ${(0,option_names/* commandFor */.Fw)('status')}.`;
+        return [{ code: 'swapped', message, hosts: [] }];
+    }
+    const unedited = desired.hosts.flatMap(({ host, before }) => (before?.role === host.role ? host.name : []));
+    const hosts = (0,state_record/* listMarked */.X)(record, 'swapped').filter((name) => unedited.includes(name));
+    if (hosts.length === 0 || !desired.cluster.isEnabled)
+        return [];
+    const message = `Roles were swapped outside fleet-role on ${(0,lists/* formatList */.ki)(hosts)}. For the edit that accepts the swap, run ${(0,option_names/* commandFor */.Fw)('status')}.`;
+    return [{ code: 'swapped', message, hosts }];
 }
 function totalLossRefusals({ desired: { base, cluster } }) {
     if (!base?.valid)
@@ -19636,7 +19760,7 @@ function makePlan(input, intent, observed) {
     const isOffline = observed === null;
     const rollout = (0,restart_rollout/* rolloutScope */.w)({ desired, intent });
     const state = startingState(input, intent, observed);
-    const { steps, refused, end } = isOffline ? planOffline(state) : planObserved(state);
+    const { steps, refused, end } = isOffline ? planOffline(state, input) : planObserved(state);
     const scope = new preflight_scope/* Scope */.HG(state, { steps, refusals: refused });
     const { facts } = scope;
     const notes = [...input.notes, ...collectNotes(state, facts, steps, new state_facts/* Facts */.A(end))];
@@ -19681,8 +19805,8 @@ function planObserved(state) {
     const accepted = (0,simulate_run/* planSteps */.Dv)({ ...state, intent: { ...state.intent, review: undefined } });
     return { ...planned, steps: accepted.steps };
 }
-function planOffline(state) {
-    const refused = offlineRefusals(state);
+function planOffline(state, { recorded }) {
+    const refused = offlineRefusals(state, recorded);
     const canPlan = state.desired.base !== null && refused.length === 0;
     return canPlan ? (0,simulate_run/* planSteps */.Dv)(state) : { steps: [], refused, end: state };
 }
@@ -19757,6 +19881,10 @@ var operations_advice = __webpack_require__(85881);
 var operations_refusal = __webpack_require__(35566);
 // EXTERNAL MODULE: ./lib/core/preflight/cluster.js
 var cluster = __webpack_require__(92509);
+// EXTERNAL MODULE: ./lib/core/preflight/evaluate.js
+var evaluate = __webpack_require__(98952);
+// EXTERNAL MODULE: ./lib/core/preflight/forecast.js
+var forecast = __webpack_require__(43974);
 // EXTERNAL MODULE: ./lib/core/preflight/scope.js + 2 modules
 var scope = __webpack_require__(38500);
 // EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
@@ -19775,6 +19903,8 @@ var plan = __webpack_require__(74940);
 var unfinished = __webpack_require__(99717);
 // EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
 var blockers = __webpack_require__(80596);
+// EXTERNAL MODULE: ./lib/core/plan/rules/preflight.js
+var preflight = __webpack_require__(97424);
 // EXTERNAL MODULE: ./lib/core/plan/simulate-run.js
 var simulate_run = __webpack_require__(33185);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
@@ -19895,6 +20025,9 @@ function describeRemaining(declared, scope) {
 
 
 
+
+
+
 function asPlainApply({ desired, observed, intent }) {
     const { maintenance: _, ...withoutMaintenance } = intent;
     const options = { allowRollback: false, forceUnreachable: false, rollout: 'none' };
@@ -19903,29 +20036,30 @@ function asPlainApply({ desired, observed, intent }) {
 }
 const SETTING_UPDATES = ['write-join-url', 'write-tls-sans', 'write-identity'];
 function planNextApply(input, state, isLocked = false) {
-    const { scope, simulated } = forecast(state);
+    const { scope, simulated } = plan_next_apply_forecast(state);
     const { facts, steps, refusals } = scope;
     const situation = findBlockingSituation(scope) ?? findInvalidEdit(input, facts) ?? findChangeSituation(input, scope, isLocked);
     const isRefusedAtOnce = steps.length === 0 && refusals.length > 0;
     const isClusterBlocked = isRefusedAtOnce && ((0,unfinished/* checkRecoveries */.O4)(facts).length > 0 || (0,blockers/* clusterBlockers */.Sd)(facts).length > 0);
     return { situation, steps, refusals, isClusterBlocked, end: new state_facts/* Facts */.A(simulated.end), simulated };
 }
-function forecast(state) {
+function plan_next_apply_forecast(state) {
     const simulated = (0,simulate_run/* planSteps */.Dv)(state);
     const { steps, refused } = simulated;
     const whole = new scope/* Scope */.HG(state, { steps, refusals: refused });
-    const isBlocked = (0,cluster/* checkMembership */.p1)(whole).some(({ status }) => status === 'failure');
+    const failures = (0,preflight/* preflightRefusals */.P)({ ran: false, results: (0,evaluate/* decideOutcomes */.M)(whole, (0,forecast/* checkForecast */.kG)(whole)) });
+    const isBlocked = failures.length > 0 || (0,cluster/* checkMembership */.p1)(whole).some(({ status }) => status === 'failure');
     const repaired = whole.hostsAllowedToRepair;
     const taken = steps.filter(({ host }) => !isBlocked || repaired.includes(host));
     const changedHosts = new Set(taken.filter(({ action }) => !SETTING_UPDATES.includes(action)).map(({ host }) => host));
     const refusals = refused.filter(({ causedBy, hosts }) => !changedHosts.has(causedBy ?? hosts[0] ?? ''));
-    return { scope: new scope/* Scope */.HG(state, { steps: taken, refusals }), simulated };
+    return { scope: new scope/* Scope */.HG(state, { steps: taken, refusals: [...refusals, ...failures] }), simulated };
 }
 function withFixesOfRefusedApply(state, refusals) {
     const advisesApply = (refusal) => findHostsLeftToApply(state, refusal) !== null;
     if (!state.observed.isLive || !refusals.some(advisesApply))
         return refusals;
-    const { scope } = forecast(asPlainApply(state));
+    const { scope } = plan_next_apply_forecast(asPlainApply(state));
     return refusals.map((refusal) => {
         const hosts = findHostsLeftToApply(state, refusal);
         const refusalOfApply = hosts === null ? undefined : findRootRefusal(scope, hosts);
@@ -19940,10 +20074,12 @@ function findHostsLeftToApply({ intent }, refusal) {
     const action = remedy?.actions[0];
     if (action?.kind !== 'apply')
         return null;
-    if ((0,run_kind/* isNodeOperation */.os)(intent))
-        return code === 'pending-change' || code === 'adoption' ? hosts : null;
+    if ((0,run_kind/* isNodeOperation */.os)(intent) && (code === 'pending-change' || code === 'adoption'))
+        return hosts;
     if (action.forceUnreachable || action.rollout)
         return null;
+    if ((0,run_kind/* isNodeOperation */.os)(intent))
+        return code === 'maintenance-pending' ? null : hosts;
     return (0,run_kind/* rejoinTarget */.zt)(intent) !== null && causedBy !== undefined ? [causedBy] : null;
 }
 function findRootRefusal({ steps, refusals }, hosts) {
@@ -20883,8 +21019,8 @@ function planContinuation(facts, request, record) {
     const waiting = awaitDeadline(facts, record);
     if (waiting !== null)
         return waiting;
-    const { active } = record;
-    if (active?.host === host.name) {
+    const active = (0,maintenance_progress/* findEarlierAttempt */.JV)(facts, host);
+    if (active !== undefined) {
         const inProgress = { ...record, active };
         if (!needsRepeat(host, request, inProgress))
             return planVerification(facts, request, host, inProgress);
@@ -23347,8 +23483,8 @@ const checkUnlistedMembers = (facts, survivor, request) => {
 var host_commands = __webpack_require__(95485);
 // EXTERNAL MODULE: ./lib/core/diagnosis/advice/stale-identity.js
 var stale_identity = __webpack_require__(69474);
-// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 8 modules
-var conditions = __webpack_require__(43578);
+// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 7 modules
+var conditions = __webpack_require__(60572);
 // EXTERNAL MODULE: ./lib/core/state/etcd/members.js + 3 modules
 var members = __webpack_require__(57735);
 // EXTERNAL MODULE: ./lib/core/state/etcd/regaining-quorum.js
@@ -24475,12 +24611,16 @@ function describeSuperseded({ members }, names) {
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
 /* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53208);
 /* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35498);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38110);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17146);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42145);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(63518);
+/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74053);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35411);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38110);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17146);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(42145);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(63518);
+
+
 
 
 
@@ -24495,11 +24635,17 @@ const UPGRADE = { kind: 'maintenance', mode: 'upgrade' };
 function isUpgradeDue(facts) {
     if (!(0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(facts.state.desired.cluster))
         return false;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedUpgrade */ .k2)(facts))
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUnfinishedUpgrade */ .k2)(facts) || checkRevert(facts).length > 0)
         return true;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findManualUpgrade */ .AH)(facts) !== undefined)
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findManualUpgrade */ .AH)(facts) !== undefined)
         return false;
-    return facts.hosts.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .isLeftForLater */ .z4)(facts, host));
+    return facts.hosts.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, host));
+}
+function checkRevert(facts) {
+    const { observed, intent } = facts.state;
+    const server = observed.isLive && intent.workflow === undefined ? undefined : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findServerNeedingRestore */ .Rb)(facts);
+    const fault = server && (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .explainNeedOfRestore */ .bD)(server, server.declaredVersion);
+    return fault ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('preflight', server, `The preflight check upgrade-path failed. ${fault}`) : [];
 }
 function asUpgradeAfterApply(intent, clusters) {
     const maintenance = {
@@ -24517,22 +24663,25 @@ function asUpgradeAfterApply(intent, clusters) {
 }
 function checkUnattended(facts) {
     const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts);
-    const slow = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findNodeAwaitingWorkloads */ .SL)(facts);
-    const halted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listHaltedHosts */ .UU)(facts).filter((host) => slow === undefined || (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade));
+    const slow = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findNodeAwaitingWorkloads */ .SL)(facts);
+    const halted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listHaltedHosts */ .UU)(facts).filter((host) => slow === undefined || (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_2__/* .isAmong */ .FB)(host.declaredVersion, facts.members.record?.haltedUpgrade));
     if (record !== null) {
-        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findFailedNode */ .zu)(facts);
-        const isStillFailed = failed !== slow && failed !== undefined && (!failed.isInService || !(0,_match_record_js__WEBPACK_IMPORTED_MODULE_6__/* .retargetsRecord */ .X4)(facts, record, record));
-        const unfinished = [...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .listUnfinishedHosts */ .zK)(facts, record), ...(failed ? [failed] : [])];
-        const needsDowngrade = unfinished.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM) || (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .findServerNeedingRestore */ .Rb)(facts) !== undefined;
+        const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts);
+        const isStillFailed = failed !== slow && failed !== undefined && (!failed.isInService || !(0,_match_record_js__WEBPACK_IMPORTED_MODULE_8__/* .retargetsRecord */ .X4)(facts, record, record));
+        const unfinished = [...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record), ...(failed ? [failed] : [])];
+        const needsDowngrade = unfinished.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM) || (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findServerNeedingRestore */ .Rb)(facts) !== undefined;
         const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
-        return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_8__/* .describeUnfinished */ .ds)(facts, record)] : [];
+        return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinished */ .ds)(facts, record)] : [];
     }
+    const revert = checkRevert(facts);
+    if (revert.length > 0)
+        return revert;
     const [first, ...others] = halted;
     if (first === undefined)
         return [];
-    const cause = `The upgrade to ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
-    const message = `${cause} ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(UPGRADE)}.`;
-    return [{ code: 'maintenance-pending', message, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(halted), remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(UPGRADE) }];
+    const cause = `The upgrade to ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
+    const message = `${cause} ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(UPGRADE)}.`;
+    return [{ code: 'maintenance-pending', message, hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(halted), remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(UPGRADE) }];
 }
 
 
@@ -24725,18 +24874,20 @@ function checkPathOfFailedNode(facts, host) {
 /* harmony export */   E: () => (/* binding */ withFailedUpgrade),
 /* harmony export */   f: () => (/* binding */ adviseOnOnlyServer)
 /* harmony export */ });
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97711);
-/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53208);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35461);
-/* harmony import */ var _notes_taints_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38040);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38110);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(39026);
+/* harmony import */ var _core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29395);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97711);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35461);
+/* harmony import */ var _notes_taints_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38040);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38110);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(39026);
+
 
 
 
@@ -24760,54 +24911,56 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .continuesOnApply */ .mq)(end)
-        ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`
-        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`;
+    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .continuesOnApply */ .mq)(end)
+        ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(command)}.`
+        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(command)}.`;
     const { isApiUp } = end.members;
-    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_8__/* .nextWayBack */ .K6)(start), ...saved });
-    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_11__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
+    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .nextWayBack */ .K6)(start), ...saved });
+    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
     const wayBack = needsHands
         ? adviseOnOnlyServer(host, previous, restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
-    const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
+    const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
     let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
-    if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_9__/* .isStoppedByTaint */ .$P)(plan))
+    if (host.hasStaleMember)
+        choices = [`${(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_0__/* .describeStaleMember */ .nc)(host)} Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(host.name), command)}.`];
+    if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_10__/* .isStoppedByTaint */ .$P)(plan))
         choices = [retry];
     if (kind === 'downgrade')
-        choices = [`To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`];
+        choices = [`To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(command)}.`];
     const notes = isApiUp
         ? []
-        : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE }];
+        : [{ code: 'maintenance-pending', message: fault ?? wayBack, hosts: [host.name], remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE }];
     const failedUpgrade = { kind, host: host.name, release: upgrade.release, restored, choices };
     return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
 function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
     if (record?.active?.host === host.name)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeWayBack */ .In)(facts, record, command);
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeWayBack */ .In)(facts, record, command);
     if (own === undefined)
-        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeApplyAfterEdit */ .YI)()}`;
-    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_8__/* .recordedWayBack */ .N9)(facts).release]) : own;
-    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeApplyAfterEdit */ .YI)()}`;
-    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
+        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeApplyAfterEdit */ .YI)()}`;
+    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeApplyAfterEdit */ .YI)()}`;
+    const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
     if (!host.hasServer && hasNewerServer) {
-        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(each, previous));
+        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(each, previous));
         if (host.isInService && !isRestored)
-            return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeTakingAgentsBack */ .Tb)(facts, command, [host, ...waiting], () => previous);
-        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
+            return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeTakingAgentsBack */ .Tb)(facts, command, [host, ...waiting], () => previous);
+        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
     if (hasNewerServer)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
-    const halted = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_5__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
-    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(previous, each));
-    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .declareAgain */ .bs)(host, previous)}${then}`;
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
+    const halted = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
+    const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(previous, each));
+    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .declareAgain */ .bs)(host, previous)}${then}`;
 }
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
-    const backup = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
-    const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(backup.guide)}.`;
-    const forward = `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .byFrontEnd */ .wh)({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
-    return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
+    const backup = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
+    const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(backup.guide)}.`;
+    const forward = `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
+    return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
 }
 
 
@@ -25434,22 +25587,24 @@ function catchesUpLater(facts, request, host) {
 /* harmony export */   wR: () => (/* binding */ checkCommandDeadline)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15072);
-/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50264);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(23658);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(58523);
-/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(46463);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35461);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(84957);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(38110);
-/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(17146);
+/* harmony import */ var _core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(29395);
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(50264);
+/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3126);
+/* harmony import */ var _core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(23658);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(58523);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35461);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(84957);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(38110);
+/* harmony import */ var _match_record_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(17146);
+
 
 
 
@@ -25472,8 +25627,8 @@ function resume({ mode, host, onlyOutdated }) {
 }
 function ownOptions({ allowsUnchanged, onlyOutdated }) {
     if (!allowsUnchanged || onlyOutdated)
-        return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionToChange */ .fN)('command')}`;
-    return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('command')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionToChange */ .fN)('allow-unchanged')}`;
+        return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionToChange */ .fN)('command')}`;
+    return `your ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('command')} and ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionToChange */ .fN)('allow-unchanged')}`;
 }
 function abandon(record) {
     return { ...resume({ ...record, onlyOutdated: undefined }), abandon: true };
@@ -25483,13 +25638,13 @@ function orAbandon(record, remedy) {
 }
 function describeUnfinished(facts, record, request) {
     const { target, active } = record;
-    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedWayBack */ .N9)(facts).backup;
-    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsVersion */ .hu)(host, target ?? '');
-    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_12__/* .recordedWayBack */ .N9)(facts).backup;
+    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .runsVersion */ .hu)(host, target ?? '');
+    const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
-    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(host.declaredVersion, target));
+    const isDowngrade = facts.hosts.some((host) => pending.includes(host.name) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .runsNewerVersion */ .iM)(host) && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .isAmong */ .FB)(host.declaredVersion, target));
     const work = target === null ? 'A restart' : `${isDowngrade ? 'A downgrade' : 'An upgrade'} to ${target}`;
-    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__/* .listObjects */ .L)(pending)}`;
+    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
     const activeHost = facts.host(active?.host ?? '');
     if (activeHost?.isCordonedByUs)
@@ -25498,7 +25653,7 @@ function describeUnfinished(facts, record, request) {
         sentences.push(`The new release has not been verified on ${active.host}.`);
     if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)
         sentences.push('The commit has changed, so a playbook would also run on the finished nodes again.');
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findFaultOfHost */ .x6)(facts);
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .findFaultOfHost */ .x6)(facts);
     if (fault !== null)
         sentences.push(fault);
     const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
@@ -25509,99 +25664,105 @@ function describeUnfinished(facts, record, request) {
 }
 function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .findFailedNode */ .zu)(facts);
+    if (failed?.hasStaleMember && newTarget === null && !record.usesCommand) {
+        const commands = [(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(failed.name), resume(record)];
+        const text = `${(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStaleMember */ .nc)(failed)} Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
+        return { text, remedy: orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands)) };
+    }
     const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
     if (reverted !== null)
         return reverted;
-    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .formatTarget */ .P4)([host.host]) === newTarget);
+    const isNewTargetHalted = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .formatTarget */ .P4)([host.host]) === newTarget);
     if (newTarget !== null && !isNewTargetHalted)
         return adviseOnNewTarget(facts, record, newTarget);
-    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsNewerVersion */ .iM);
+    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .runsNewerVersion */ .iM);
     if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
         return adviseInstallingDeclared(facts, record, 'To continue,');
     const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
     if (request !== undefined)
         sentences.push(describeDifference(record, request));
-    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
+    const stoppedAt = failed ?? facts.host(record.active?.host ?? '');
     let condition = 'If its run has ended';
     if (stoppedAt?.keepsExiting)
         condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
-    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .continuesOnApply */ .mq)(facts))
+    else if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .continuesOnApply */ .mq)(facts))
         condition = 'Once its workloads are ready, the next apply continues. If you cannot wait';
     let options = '';
     if (record.usesCommand)
         options = ` and ${ownOptions(record)}`;
     else if (request?.usesCommand && record.target === null)
-        options = ` without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('command')}`;
-    const commands = [...listServersInTheWay(facts, record).map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .uncordon */ .Jz), resume(record)];
-    const wayOn = `${condition}, continue with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...commands)}${options}`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
-        sentences.push(`${wayOn}, or give it up with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))}.`);
-    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findFaultOfHost */ .x6)(facts) !== null || mayAwaitVoteOnly(facts))
+        options = ` without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('command')}`;
+    const commands = [...listServersInTheWay(facts, record).map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .uncordon */ .Jz), resume(record)];
+    const wayOn = `${condition}, continue with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}${options}`;
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
+        sentences.push(`${wayOn}, or give it up with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))}.`);
+    else if ((0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .findFaultOfHost */ .x6)(facts) !== null || mayAwaitVoteOnly(facts))
         sentences.push(`${wayOn}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
-    const remedy = orAbandon(record, record.usesCommand ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyOf */ .SM)(...commands));
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+    const remedy = orAbandon(record, record.usesCommand ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands));
     return { text: sentences.join(' '), remedy };
 }
 function mayAwaitVoteOnly(facts) {
-    const isTainted = facts.hosts.some(({ node }) => node?.otherTaints?.includes(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_2__/* .VOTE_ONLY */ .mQ));
-    return isTainted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined;
+    const isTainted = facts.hosts.some(({ node }) => node?.otherTaints?.includes(_core_fleet_tools_collection_js__WEBPACK_IMPORTED_MODULE_3__/* .VOTE_ONLY */ .mQ));
+    return isTainted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined;
 }
 function listServersInTheWay(facts, { pending }) {
     const restartsServer = pending.some((name) => facts.host(name)?.isHealthyVoter);
-    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)((0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_5__/* .listTakenOutHosts */ .n)(facts).filter(({ isMember }) => isMember)) : [];
+    return restartsServer ? (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)((0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_6__/* .listTakenOutHosts */ .n)(facts).filter(({ isMember }) => isMember)) : [];
 }
 function adviseOnRevertedFix(facts, record) {
-    const fix = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
+    const fix = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .listReleases */ .tH)(record.target).at(-1) ?? '';
     const host = facts.hosts.find((each) => {
-        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(each);
-        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)(declared, record.target);
-        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .runsVersion */ .hu)(each);
+        const declared = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .targetVersionOf */ .FO)(each);
+        const isReverted = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(declared, fix) && !(0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .isAmong */ .FB)(declared, record.target);
+        return isReverted && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .isHalted */ .xx)(facts, declared) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .runsVersion */ .hu)(each);
     });
-    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .hasUpgradeFailed */ .au)(facts);
-    if (host === undefined || (hasFixFailed && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedWayBack */ .N9)(facts).release)))
+    const hasFixFailed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .hasUpgradeFailed */ .au)(facts);
+    if (host === undefined || (hasFixFailed && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .isAmong */ .FB)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .targetVersionOf */ .FO)(host), (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_12__/* .recordedWayBack */ .N9)(facts).release)))
         return null;
-    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
-    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(resume(record))}.`;
+    const isMergeEnough = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .upgradesOnApply */ .$c)(facts) && record.host === null;
+    const run = isMergeEnough ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .describeApplyAfterEdit */ .YI)() : `run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(resume(record))}.`;
     const next = hasFixFailed
-        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeWayBack */ .In)(facts, record, resume(record))}`
-        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
-    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
-    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE) };
+        ? `go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .describeWayBack */ .In)(facts, record, resume(record))}`
+        : `continue, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .declareAgain */ .bs)(host, fix)}, and ${run}`;
+    const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .targetVersionOf */ .FO)(host)}, which has failed or was abandoned. To ${next}`;
+    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE) };
 }
 function adviseOnNewTarget(facts, record, declared) {
-    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
-    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_14__/* .retargetsRecord */ .X4)(facts, record, record))
+    const lead = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .findFaultOfHost */ .x6)(facts) === null ? 'To install that,' : 'Once you have fixed the fault,';
+    if ((0,_match_record_js__WEBPACK_IMPORTED_MODULE_15__/* .retargetsRecord */ .X4)(facts, record, record))
         return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. ${lead}`);
     const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
         return {
-            text: `${cause} To give it up, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))}.`,
-            remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyOf */ .SM)(abandon(record)),
+            text: `${cause} To give it up, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))}.`,
+            remedy: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(abandon(record)),
         };
-    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
-    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE) };
+    const text = `${cause} To go back, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+    return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE) };
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .findServerNeedingRestore */ .Rb)(facts);
+    const server = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .findServerNeedingRestore */ .Rb)(facts);
     if (server !== undefined) {
-        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
-        return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE) };
+        const text = `The inventory now declares ${(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .targetVersionOf */ .FO)(server)}, but ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        return { text, remedy: orAbandon(record, _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE) };
     }
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const changesRole = failed && role && role !== failed.desiredRole;
-    const edit = changesRole ? `first keep ${failed.name} ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__/* .withArticle */ .vJ)(role)} in the inventory` : '';
-    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO, edit);
-    return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE : remedy) };
+    const edit = changesRole ? `first keep ${failed.name} ${(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_17__/* .withArticle */ .vJ)(role)} in the inventory` : '';
+    const { text, remedy } = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .adviseGoingBack */ .EI)(facts, resume(record), _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .targetVersionOf */ .FO, edit);
+    return { text: `${lead} ${text}`, remedy: orAbandon(record, edit ? _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : remedy) };
 }
 function mayPredateUpgrade({ members, state: { intent } }) {
-    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_9__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
+    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_10__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
 }
 function findNewTarget(facts, record) {
     if (mayPredateUpgrade(facts))
         return null;
-    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_14__/* .findTarget */ .FB)(facts, record);
+    const target = (0,_match_record_js__WEBPACK_IMPORTED_MODULE_15__/* .findTarget */ .FB)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -25611,57 +25772,59 @@ function describeDifference(record, request) {
         return `It covers ${record.host ?? 'every host'}, but this run is for ${request.host ?? 'every host'}.`;
     }
     if (request.usesCommand === record.usesCommand)
-        return `It began without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('only-outdated')}.`;
+        return `It began without ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('only-outdated')}.`;
     const [began, now] = record.usesCommand ? ['with', 'none'] : ['without', 'one'];
-    return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
+    return `It began ${began} ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(hosts);
-    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .uncordon */ .Jz)(name));
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(hosts);
+    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
     if (uncordons.length > 0) {
-        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...uncordons)}.`);
+        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...uncordons)}.`);
     }
     if (unreachable.length > 0)
         fixes.push(describeUnreachableHosts(record, unreachable));
     const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
-    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
+    const message = `${fixes.join(' ')} Then run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes${record.commit ? ', unless it runs a playbook in another commit' : ''}.`;
     const reconnect = names.map((host) => ({ kind: 'reconnect', host }));
     const actions = [...reconnect, ...uncordons, record.usesCommand ? { kind: 'manual' } : resume(record)];
     return { code: 'maintenance-pending', message, hosts: names, remedy: orAbandon(record, { actions }), defers: true };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_13__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_core_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
-        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
-        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_7__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
+        ? `The ${record.mode} is pending on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
+        : `${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
-    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_13__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+    const unstarted = facts.hosts.flatMap((host) => (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .unstartedReleaseNote */ .eG)(facts, host) ?? []);
     return record === null ? unstarted : [...unstarted, describeUnfinished(facts, record)];
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .findUnstartedRelease */ .VR)(facts, host) === null)
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host === undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .findUnstartedRelease */ .VR)(facts, host) === null)
+        return [];
+    if (host.hasStaleMember)
         return [];
     const notice = describeUnfinished(facts, record);
     const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
-    const override = `If its log shows a damaged datastore, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
+    const override = `If its log shows a damaged datastore, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .openDeadline */ .LH)(facts);
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
-    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(abandon(record))}.`;
-    const remedy = orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyOf */ .SM)({ kind: 'wait' }));
+    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))}.`;
+    const remedy = orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)({ kind: 'wait' }));
     return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
 }
 
@@ -26265,9 +26428,12 @@ var variables = __webpack_require__(71185);
 var option_names = __webpack_require__(38758);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
 var absence = __webpack_require__(8345);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
 ;// CONCATENATED MODULE: ./lib/core/plan/rules/collection.js
+
 
 
 
@@ -26321,7 +26487,7 @@ function checkHeadscaleServer(facts) {
 function checkSwaps({ hosts, members, state, isAdopted }) {
     const target = (0,run_kind/* rejoinTarget */.zt)(state.intent);
     const swapped = hosts.flatMap((host) => {
-        const role = isAdopted ? swappedRole(host) : null;
+        const role = isAdopted ? (0,role_controller/* swappedRole */.Vn)(host) : null;
         return role === null ? [] : [{ host: host.host, role }];
     });
     const wouldUndoSwap = swapped.some(({ host }) => target === null || host.name === target);
@@ -26345,13 +26511,6 @@ function checkSwaps({ hosts, members, state, isAdopted }) {
 }
 function withOtherRunningRole({ host, entry, desiredRole, runningRole: role, }) {
     return role === null || role === desiredRole || entry.leaving ? [] : [{ host, role }];
-}
-function swappedRole({ host, entry, current, desiredRole, runningRole }) {
-    if (host.eligible !== true || current === null || runningRole === desiredRole)
-        return null;
-    const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
-    const wasAssignedByOthers = current.roleFile === runningRole && current.appliedRole !== runningRole;
-    return isUnedited && wasAssignedByOthers ? runningRole : null;
 }
 
 // EXTERNAL MODULE: ./lib/core/plan/rules/host-blockers.js
@@ -27147,32 +27306,29 @@ const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscal
 function preflightRefusals(preflight) {
     const blocking = preflight.results.filter(({ effect, code }) => effect === 'blocks' && code !== 'membership');
     const unread = blocking.filter(({ apiError }) => apiError !== undefined);
+    const mayOverride = preflight.results.every(({ effect, code, isMandatory }) => effect !== 'blocks' || (_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .IGNORABLE_CHECKS */ .OO.includes(code) && !isMandatory));
     return [
-        ...refuseUnread(preflight, unread),
-        ...blocking.filter((result) => !unread.includes(result)).map((result) => refuse(preflight, result)),
+        ...refuseUnread(preflight, unread, mayOverride),
+        ...blocking.filter((result) => !unread.includes(result)).map((result) => refuse(preflight, result, mayOverride)),
     ];
 }
-function refuse(preflight, result) {
+function refuse(preflight, result, mayOverride) {
     const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
     const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
-    const isIgnorable = _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .IGNORABLE_CHECKS */ .OO.includes(code) && !result.isMandatory;
-    const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(code)}.` : '';
-    const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
-    return {
-        code: 'preflight',
-        hosts,
-        ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .inlineCommands */ .i5)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)(cause, { text: `${fix}${override}`, remedy, shown: [] })),
-    };
+    const override = namesOverride ? '' : ` To proceed anyway, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(code)}.`;
+    const text = mayOverride ? `${fix}${override}` : (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .omitOverride */ .gr)(fix ?? '');
+    const remedy = remedyFor(preflight, actions, mayOverride ? [code] : []);
+    return { code: 'preflight', hosts, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .inlineCommands */ .i5)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)(cause, { text, remedy, shown: [] })) };
 }
-function refuseUnread(preflight, results) {
+function refuseUnread(preflight, results, mayOverride) {
     const why = results[0]?.apiError;
     if (why === undefined)
         return [];
     const codes = [...new Set(results.map(({ code }) => code))];
     const text = `Run this again in a minute. Only if the error persists, skip the checks with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(...codes)}.`;
     const advice = (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)((0,_core_diagnosis_cluster_unknown_state_js__WEBPACK_IMPORTED_MODULE_0__/* .describeSlowApi */ .lZ)(why), {
-        text,
-        remedy: remedyFor(preflight, [{ kind: 'wait' }], codes),
+        text: mayOverride ? text : (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .omitOverride */ .gr)(text),
+        remedy: remedyFor(preflight, [{ kind: 'wait' }], mayOverride ? codes : []),
         shown: [],
     });
     const hosts = [...new Set(results.flatMap((result) => result.hosts))];
@@ -27362,6 +27518,7 @@ function takesOut(scope, host) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   TQ: () => (/* binding */ checkPlansForK3s),
 /* harmony export */   XE: () => (/* binding */ checkEtcdAlarms),
 /* harmony export */   l0: () => (/* binding */ checkUpgradeController),
 /* harmony export */   p1: () => (/* binding */ checkMembership)
@@ -27444,20 +27601,22 @@ function checkUpgradeController(scope, { upgrades }) {
     }
     const lost = scope.changing.filter(({ current }) => current === null).map(({ host }) => host.nodeName);
     const running = upgrades.value.filter(({ applying }) => applying.some((node) => !lost.includes(node)));
-    if (running.length === 0)
-        return [checkIdlePlans(scope, upgrades.value)];
+    if (running.length === 0) {
+        const { mode, maintenance } = scope.facts.state.intent;
+        const idle = _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[mode].upgrades ? checkPlansForK3s(upgrades.value, maintenance?.followsApply) : [];
+        return idle.length > 0 ? idle : [result('pass', [], 'system-upgrade-controller is not upgrading a running node.')];
+    }
     return running.map(({ name, applying }) => result('failure', [], `system-upgrade-controller is applying the Plan ${name} to ${applying.join(', ')}.`, 'Wait for the upgrade to finish, or delete the Plan if it is stuck.'));
 }
-function checkIdlePlans({ facts }, plans) {
+function checkPlansForK3s(plans, followsApply = false) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('upgrade-running');
-    const { mode, maintenance } = facts.state.intent;
     const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(plans.filter(({ image }) => /k3s[^/]*$/.test(image)));
-    if (names.length === 0 || !_core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[mode].upgrades)
-        return result('pass', [], 'system-upgrade-controller is not upgrading a running node.');
+    if (names.length === 0)
+        return [];
     const evidence = `system-upgrade-controller has a Plan for k3s (${names.join(', ')}), so it could restart one server while fleet-role restarts another.`;
-    return maintenance?.followsApply
-        ? result('failure', [], evidence, `Delete its Plans for k3s, or set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .UPGRADE */ .XU}: false to leave upgrades to it.`)
-        : result('warning', [], evidence, 'Make sure that no Plan gets a new version until this upgrade has finished.');
+    return followsApply
+        ? [result('failure', [], evidence, `Delete its Plans for k3s, or set ${_core_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .UPGRADE */ .XU}: false to leave upgrades to it.`)]
+        : [result('warning', [], evidence, 'Make sure that no Plan gets a new version until this upgrade has finished.')];
 }
 
 
@@ -27501,6 +27660,124 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 
 /***/ }),
 
+/***/ 43974:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EQ: () => (/* binding */ checkRecord),
+/* harmony export */   Eh: () => (/* binding */ forecastPods),
+/* harmony export */   NI: () => (/* binding */ FORECAST_TITLE),
+/* harmony export */   Zf: () => (/* binding */ toFailedCheck),
+/* harmony export */   kG: () => (/* binding */ checkForecast),
+/* harmony export */   lJ: () => (/* binding */ selectLasting)
+/* harmony export */ });
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58581);
+/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56120);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
+/* harmony import */ var _pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33668);
+
+
+
+
+
+
+const nodeOf = ({ host, name }) => host.nodeName ?? name;
+function roleChangeFrom(role) {
+    return role === 'server' ? 'demotion' : 'promotion';
+}
+function forecastPods(facts, observed, now) {
+    const workloads = (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutVoteOnly */ .T7)(observed);
+    const check = (change, nodes, others = []) => selectLasting(facts, change, (0,_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .checkWorkloads */ .h)(workloads, nodes, { ...facts.state.intent, now }, others));
+    const disrupt = (host, drain = host.drainAction) => {
+        return { ...drain, host: host.name, node: nodeOf(host), isDrained: host.isInService, isRemoved: false };
+    };
+    const hosts = facts.hosts.filter(({ node }) => node !== null);
+    const working = hosts.filter(({ isInService }) => isInService);
+    const restarts = working.map((host) => disrupt(host, host.drainForRestart));
+    const servers = hosts.filter(({ runningRole }) => runningRole === 'server');
+    const serverTaints = (servers[0]?.node?.taints ?? []).filter((taint) => servers.every(({ node }) => (0,_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .includesTaint */ .yU)(node?.taints, taint)));
+    const demotions = servers.map((host) => nodeOf(host)).flatMap((node) => toAgent(node, serverTaints));
+    const promotions = working.filter((host) => !servers.includes(host)).map((host) => toServer(nodeOf(host)));
+    const ofNode = (host) => {
+        const [node, isServer] = [nodeOf(host), servers.includes(host)];
+        const others = isServer ? promotions : demotions;
+        const own = isServer ? toAgent(node, serverTaints) : [toServer(node), { node, add: serverTaints, remove: [] }];
+        const removed = [{ ...disrupt(host), isRemoved: true }];
+        return [
+            ...(host.isInService ? check(roleChangeFrom(host.runningRole), [disrupt(host)], [...own, ...others]) : []),
+            ...check('removal', removed),
+            ...check('replacement', removed, [{ node: 'a new node', role: isServer ? 'server' : 'agent' }, ...others]),
+        ];
+    };
+    return [...check('restart', restarts), ...hosts.flatMap(ofNode)];
+}
+const toServer = (node) => ({ node, role: 'server' });
+const toAgent = (node, serverTaints) => [
+    { node, role: 'agent' },
+    { node, add: [], remove: serverTaints },
+];
+function selectLasting({ state }, change, results) {
+    return results
+        .filter(({ status, code }) => status === 'failure' && code !== 'jobs')
+        .filter(({ code, isMandatory }) => isMandatory || !state.intent.ignorePreflight?.includes(code))
+        .map((result) => toFailedCheck(change, result));
+}
+function toFailedCheck(change, { code, hosts, evidence, fix }) {
+    return { change, code, hosts, evidence, fix: (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .omitOverride */ .gr)(fix ?? '') };
+}
+function selectPlanned(scope, failures) {
+    if (failures.length === 0 || scope.changing.length === 0)
+        return [];
+    const removal = scope.nodeChanges.length > 0 ? 'replacement' : 'removal';
+    const changeOf = ({ host, isRemoved, isDrained, pods }) => {
+        if (isRemoved)
+            return removal;
+        if (!isDrained)
+            return null;
+        return pods === 'must-leave' ? roleChangeFrom(scope.facts.host(host)?.runningRole ?? null) : 'restart';
+    };
+    const changes = new Map(scope.disruptedNodes.map((node) => [node.host, changeOf(node)]));
+    const ofRun = scope.facts.state.intent.maintenance?.followsApply ? 'upgrade' : 'apply';
+    return failures.filter(({ change, hosts }) => change === ofRun || hosts.some((name) => changes.get(name) === change));
+}
+function checkForecast(scope) {
+    const planned = selectPlanned(scope, scope.facts.state.observed.forecast?.failedChecks ?? []);
+    return planned.map(({ code, hosts, evidence, fix }) => ({
+        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)(code)('failure', hosts, evidence, `${fix} Then run this again.`),
+        namesOverride: true,
+    }));
+}
+const MARKED_CAUSES = {
+    'disruption-budgets': (hosts) => `A PodDisruptionBudget can never allow the eviction of a pod from ${hosts}.`,
+    'bare-pods': (hosts) => `A pod without a controller would be lost on ${hosts}.`,
+    'local-volumes': (hosts) => `Some data exists only on ${hosts}.`,
+    'pod-placement': (hosts) => `A pod on ${hosts} would have no node afterwards.`,
+    'upgrade-running': () => 'system-upgrade-controller has a Plan for k3s.',
+};
+function checkRecord(scope, record) {
+    const marked = [...(record?.nodes ?? [])].flatMap(([name, { marks }]) => marks
+        .map((mark) => mark.split(':'))
+        .map(([change, code]) => ({ change: change, code, hosts: [name] })));
+    const planned = selectPlanned(scope, marked);
+    const details = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
+        action: `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}, and open "${FORECAST_TITLE}" in its report`,
+        cli: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('plan', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .flagOf */ .iP)('observe')),
+    });
+    const fix = `To see what it is and what to change, run ${details}.`;
+    return _check_js__WEBPACK_IMPORTED_MODULE_3__/* .CHECK_CODES */ .uF.flatMap((code) => {
+        const hosts = planned.flatMap((each) => (each.code === code ? each.hosts : []));
+        const evidence = MARKED_CAUSES[code]?.((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)) ?? `The cause is on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)}.`;
+        const result = { code, status: 'failure', hosts, evidence, fix, namesOverride: true, isRecorded: true };
+        return hosts.length === 0 ? [] : result;
+    });
+}
+const FORECAST_TITLE = 'Changes that would be refused';
+
+
+/***/ }),
+
 /***/ 99296:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -27515,15 +27792,17 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony import */ var _core_diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21405);
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3126);
 /* harmony import */ var _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(97711);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19209);
-/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(81695);
-/* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(93547);
-/* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(6122);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81513);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7063);
-/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38500);
-/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62040);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53208);
+/* harmony import */ var _core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(81695);
+/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(22872);
+/* harmony import */ var _core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(93547);
+/* harmony import */ var _core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(6122);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32491);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(81513);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7063);
+/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38500);
+/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62040);
 
 
 
@@ -27536,14 +27815,16 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 
 
 
-const WAL_BYTES = 512 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .MIB */ .D;
-const RECOMMENDED_BYTES = 2048 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .MIB */ .D;
-const MINIMUM_BYTES = 16 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .MIB */ .D;
+
+
+const WAL_BYTES = 512 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_10__/* .MIB */ .D;
+const RECOMMENDED_BYTES = 2048 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_10__/* .MIB */ .D;
+const MINIMUM_BYTES = 16 * _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_10__/* .MIB */ .D;
 function notMeasured(code, host, what, why) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)(code);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_7__/* .createResultBuilder */ .Vt)(code);
     const lead = `The ${what} of ${host.name} could not be read`;
     const fix = `Check the ${what} on the host.`;
-    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_6__/* .canProbe */ .rt)(host))
+    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_8__/* .canProbe */ .rt)(host))
         return result('unknown', [host.name], `${lead}: ${why}.`, fix);
     return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
 }
@@ -27558,15 +27839,15 @@ function checkDiskSpace(scope, probes) {
         .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
 }
 function checkHostDisk(scope, probes, host, datastoreBytes) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('disk-space');
-    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_7__/* .createResultBuilder */ .Vt)('disk-space');
+    const disk = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
     if (disk.kind === 'unknown')
         return notMeasured('disk-space', host, 'free disk space', disk.why);
     const { path, freeBytes } = disk.value;
     const startsEtcd = scope.joining.includes(host) || scope.has(host, (step) => 'toEtcd' in step);
     const { bytes, purpose } = estimateSpace(startsEtcd, scope.stepsOf(host), datastoreBytes);
-    const need = `${purpose} needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(bytes)}`;
-    const evidence = `${host.name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(freeBytes)} free in ${path}, and ${need}.`;
+    const need = `${purpose} needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_10__/* .formatBytes */ .z)(bytes)}`;
+    const evidence = `${host.name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_10__/* .formatBytes */ .z)(freeBytes)} free in ${path}, and ${need}.`;
     const fix = 'Free some space there, or enlarge the file system.';
     if (freeBytes < bytes)
         return result('failure', [host.name], evidence, fix);
@@ -27598,20 +27879,20 @@ function checkVersionSkew(scope, probes, hosts) {
         .filter((host) => !scope.isStoppedForChange(host))
         .map((host) => {
         const { name } = host;
-        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, name, ({ version }) => version);
+        const installed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .measured */ .j)(probes, name, ({ version }) => version);
         if (installed.kind === 'unknown')
             return notMeasured('version-skew', host, 'k3s version', installed.why);
         const oldest = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .oldestOf */ .TW)(listReferenceServers(scope).map(({ nodeVersion }) => nodeVersion));
-        const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseOnOtherRelease */ .x)(host, installed.value, oldest);
+        const fix = (0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseOnOtherRelease */ .x)(host, installed.value, oldest);
         return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
 }
 function compareWithServers(scope, probes, installation) {
     const { name, label, installed, maxLag, fix } = installation;
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('version-skew');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_7__/* .createResultBuilder */ .Vt)('version-skew');
     const versionOf = (server) => {
-        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, server.name, ({ version }) => version);
-        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_10__/* .valueOr */ .dd)(probed, null);
+        const probed = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .measured */ .j)(probes, server.name, ({ version }) => version);
+        return server.node?.version ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_12__/* .valueOr */ .dd)(probed, null);
     };
     const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
     if (versions.length === 0 || !versions.every((version) => version !== null))
@@ -27621,15 +27902,17 @@ function compareWithServers(scope, probes, installation) {
         return result('pass', [name], evidence);
     const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-    const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
+    const { active, target } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(scope.facts) ?? {};
+    const minLag = active?.host === name && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(installed, target) ? -1 : 0;
+    const isAllowed = lags.some((lag) => lag >= minLag && lag <= maxLag) && !lags.some((lag) => lag < -1);
     const joinsEtcd = scope.joining.some((host) => host.name === name);
     const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .haveDifferentEtcdMinors */ .Yn)(version, installed));
-    if (isAllowed && !mixesEtcd && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedUpgrade */ .k2)(scope.facts))
+    if (isAllowed && !mixesEtcd && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUnfinishedUpgrade */ .k2)(scope.facts))
         return result('pass', [name], evidence);
     if (isAllowed && !mixesEtcd)
         return result('warning', [name], evidence, fix);
     const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
-    const failure = { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
+    const failure = { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
     return joinsEtcd ? { ...failure, bindsRepair: true } : failure;
 }
 const SKEW_SECONDS = { warning: 1, failure: 60 };
@@ -27639,13 +27922,13 @@ function checkClockSkew(scope, probes) {
         .map((host) => checkHostClock(scope, probes, host));
 }
 function checkHostClock(scope, probes, host) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('clock-skew');
-    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_7__/* .createResultBuilder */ .Vt)('clock-skew');
+    const own = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
     if (own.kind === 'unknown')
         return notMeasured('clock-skew', host, 'clock', own.why);
     let worst = { seconds: 0, peer: '' };
     for (const peer of listReferenceServers(scope)) {
-        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
+        const other = (0,_core_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
         if (other.kind === 'unknown')
             return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
         const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
@@ -27663,8 +27946,8 @@ function checkHostClock(scope, probes, host) {
     return result(status, [host.name], evidence, 'Synchronize both with NTP, for example with "timedatectl set-ntp true".');
 }
 function checkConfiguration(scope, configs) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('configuration');
-    const common = (0,_core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_11__/* .findCommonCommands */ .f)(scope.facts.hosts);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_7__/* .createResultBuilder */ .Vt)('configuration');
+    const common = (0,_core_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_13__/* .findCommonCommands */ .f)(scope.facts.hosts);
     return [...configs].flatMap(([name, problems]) => {
         if (problems.kind === 'unknown') {
             const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
@@ -27682,7 +27965,719 @@ function checkComposeFlags(scope, name) {
     if (host === undefined || host.runsUnderSystemd)
         return [];
     const targets = scope.stepsOf(host).find((step) => step.action === 'prepare-service')?.targets ?? [];
-    return (0,_core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .checkCriticalFlags */ .v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
+    return (0,_core_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .checkCriticalFlags */ .v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
+}
+
+
+/***/ }),
+
+/***/ 33668:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  h: () => (/* binding */ checkWorkloads)
+});
+
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
+// EXTERNAL MODULE: ./lib/core/state/observed/known.js
+var known = __webpack_require__(19209);
+// EXTERNAL MODULE: ./lib/core/state/pods/advice.js
+var advice = __webpack_require__(28076);
+// EXTERNAL MODULE: ./lib/core/state/pods/fate.js
+var fate = __webpack_require__(64966);
+// EXTERNAL MODULE: ./lib/core/state/pods/unschedulable.js
+var unschedulable = __webpack_require__(58581);
+// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
+var pods_workloads = __webpack_require__(71623);
+// EXTERNAL MODULE: ./lib/core/text/time.js
+var time = __webpack_require__(82850);
+// EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
+var scheduling = __webpack_require__(38846);
+// EXTERNAL MODULE: ./lib/core/text/lists.js
+var lists = __webpack_require__(35498);
+// EXTERNAL MODULE: ./lib/core/text/sentences.js
+var sentences = __webpack_require__(84957);
+// EXTERNAL MODULE: ./lib/core/operations/step.js
+var step = __webpack_require__(79098);
+// EXTERNAL MODULE: ./lib/core/state/pods/dns.js
+var dns = __webpack_require__(58889);
+// EXTERNAL MODULE: ./lib/core/state/pods/node-changes.js
+var node_changes = __webpack_require__(39316);
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/disruption.js
+
+
+
+
+
+
+
+const ENDS_ALL_PODS = { waits: false, pods: 'must-leave', overrides: step/* DRAIN_CHECKS */.rm };
+function buildDisruptions(workloads, targets, changes, waits, now) {
+    const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(workloads.runners.kind === 'known' ? workloads.runners.value : []);
+    const clusterPods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
+    const controllerOf = ({ namespace, controller }) => `${namespace} ${controller?.kind} ${controller?.name}`;
+    const byController = Map.groupBy(clusterPods, controllerOf);
+    const replicasOf = (pod) => (pod.controller && byController.get(controllerOf(pod))) ?? [pod];
+    const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
+    const budgets = (0,known/* valueOr */.dd)(workloads.budgets, []);
+    const removedNodes = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
+    return targets.map((target) => {
+        const nodesAtDrain = (0,node_changes/* applyChanges */.YF)(nodes, changes.slice(0, target.earlierChanges ?? 0));
+        const remaining = nodesAtDrain.filter(({ name }) => name !== target.node && !removedNodes.includes(name));
+        const otherNodes = new scheduling/* Placement */.W(remaining, clusterPods, (0,known/* valueOr */.dd)(workloads.volumes, []));
+        const around = { budgets, otherNodes, isRunner, now };
+        const ownPods = clusterPods.filter((pod) => pod.node === target.node && (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isTerminating */.fy)(pod));
+        const runnerPods = ownPods.filter((pod) => waits && isRunner(pod));
+        const others = ownPods.filter((pod) => !runnerPods.includes(pod) && !(0,dns/* isReleased */.OZ)(pod));
+        const rules = target.isDrained ? { ...target, waits } : ENDS_ALL_PODS;
+        const fates = new Map(others.map((pod) => [pod, (0,fate/* decideFate */.fG)(pod, rules, around)]));
+        const evictedPods = others.filter((pod) => isExpectedToLeave(pod, fates.get(pod), budgets));
+        return { ...target, ...around, clusterPods, runnerPods, fates, evictedPods, replicasOf, workloads, removedNodes };
+    });
+}
+function isExpectedToLeave(pod, fate, budgets) {
+    return fate?.kind === 'evicted' && !(fate.ifBlocked === 'stays' && (0,scheduling/* isBlockedByBudget */.Pc)(pod, budgets));
+}
+function listPodsWith({ fates }, test) {
+    return [...fates].flatMap(([pod, fate]) => (test(fate) ? pod : []));
+}
+const staysBecause = (why) => (fate) => fate.kind === 'stays' && fate.why === why;
+const isLostBecause = (loss) => (fate) => fate.kind === 'evicted' && fate.loss === loss;
+function listRefused({ fates }, check) {
+    return [...fates].flatMap(([pod, fate]) => fate.kind === 'refused' && fate.check === check ? `${(0,pods_workloads/* keyOf */.TN)(pod)} (${fate.why})` : []);
+}
+function isEmptied({ isDrained, onlyCordons }) {
+    return isDrained && !onlyCordons;
+}
+
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/results.js
+
+function warnIfAny(summary, items, fix) {
+    return items.length === 0 ? [] : [{ status: 'warning', evidence: `${summary}: ${(0,pods_workloads/* listObjects */.L)(items)}.`, fix }];
+}
+function failIfAny(summary, items, fix) {
+    return warnIfAny(summary, items, fix).map((result) => ({ ...result, status: 'failure' }));
+}
+function refuseIfAny(summary, items, fix) {
+    return failIfAny(summary, items, fix).map((result) => ({ ...result, namesOverride: true }));
+}
+function passIfAny(summary, pods) {
+    return warnIfAny(summary, pods.map(pods_workloads/* keyOf */.TN), '').map((result) => ({ ...result, status: 'pass', fix: null }));
+}
+function reportStaying({ node, pods: effect }, pods) {
+    const stay = effect === 'restart' ? 'restart in place' : 'keep running';
+    return passIfAny(`Unless they have left by then, these pods ${stay} on ${node}`, pods);
+}
+function reportUnread(what, { why }, { isRequired = true } = {}) {
+    const status = isRequired ? 'unknown' : 'warning';
+    const fix = 'Check that the Kubernetes API responds, then retry.';
+    return [{ status, evidence: `Could not list ${what}: ${why}.`, fix, apiError: why }];
+}
+
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/budgets.js
+
+
+
+
+
+
+
+
+function checkBudgets(disruption) {
+    const { workloads, node, evictedPods } = disruption;
+    if (workloads.pods.kind === 'unknown')
+        return reportUnread('pods', workloads.pods, { isRequired: false });
+    if (workloads.budgets.kind === 'unknown')
+        return reportUnread('PodDisruptionBudgets', workloads.budgets, { isRequired: false });
+    const withFate = (ifBlocked) => listPodsWith(disruption, (fate) => fate.kind === 'evicted' && fate.ifBlocked === ifBlocked);
+    const overridden = findBlockedPods(disruption, withFate('deleted'));
+    const blocked = findBlockedPods(disruption, withFate('fails').filter((pod) => !(0,pods_workloads/* isInstanceManager */.Ng)(pod)));
+    const edits = (0,advice/* adviseOnBudgets */.y9)(blocked.forNow.filter((pod) => !(0,fate/* awaitsOperator */.Wn)(pod, disruption.budgets)), disruption);
+    return [
+        ...reportStaying(disruption, withFate('stays').filter((pod) => !evictedPods.includes(pod))),
+        ...warnIfAny(`These pods on ${node} are deleted if their budgets refuse for two minutes`, [...overridden.permanently.map(({ pod }) => pod), ...overridden.byDeadReplicas.keys(), ...overridden.forNow].map(pods_workloads/* keyOf */.TN), 'They get their grace period.'),
+        ...reportPermanentBlocks(disruption, blocked),
+        ...reportDeadReplicas(disruption, blocked),
+        ...warnIfAny(`PodDisruptionBudgets block the eviction of these pods from ${node}`, blocked.forNow.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)} allows no disruption)`), ['The drain waits for the budgets, and fails unless they allow it in time.', ...edits].join(' ')),
+    ];
+}
+function findBlockedPods(disruption, pods) {
+    const blocked = { permanently: [], byDeadReplicas: new Map(), forNow: [] };
+    for (const pod of pods) {
+        const [budget, ...others] = (0,scheduling/* findBudgets */.o$)(pod, disruption.budgets);
+        if (budget === undefined)
+            continue;
+        const isBlocked = (0,scheduling/* isBlockedByBudget */.Pc)(pod, disruption.budgets);
+        const cause = others.length > 0 ? 'overlap' : explainPermanentBlock(pod, budget, disruption);
+        const dead = listBlockingDeadReplicas(pod, budget, disruption);
+        const names = (0,advice/* describeBudgets */.c0)(pod, disruption.budgets);
+        if (isBlocked && budget.fault !== null)
+            blocked.permanently.push({ pod, cause: names });
+        else if (cause !== null)
+            blocked.permanently.push({ pod, cause: `${names} ${cause}` });
+        else if (dead.length > 0)
+            blocked.byDeadReplicas.set(pod, dead);
+        else if (isBlocked)
+            blocked.forNow.push(pod);
+    }
+    return blocked;
+}
+function reportPermanentBlocks(disruption, { permanently }) {
+    const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
+    const pods = permanently.map(({ pod }) => pod);
+    return refuseIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${disruption.node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => (0,pods_workloads/* keyOf */.TN)(pod)))} (${cause})`), [...(0,advice/* adviseOnBudgets */.y9)(pods, disruption), (0,advice/* offerBudgetOverride */.mo)()].join(' '));
+}
+function reportDeadReplicas(disruption, { byDeadReplicas }) {
+    const deadNodes = [...new Set([...byDeadReplicas.values()].flat().map((pod) => pod.node))];
+    const names = (0,lists/* listNames */.Zv)(deadNodes);
+    const are = deadNodes.length === 1 ? 'is' : 'are';
+    return refuseIfAny(`Replicas on ${names}, which ${are} down, use up the PodDisruptionBudgets of these pods on ${disruption.node}`, [...byDeadReplicas.keys()].map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)})`), `Bring ${names} back, choose a node without such a replica, or relax the budget until the change is done. ${(0,advice/* offerBudgetOverride */.mo)()}`);
+}
+function explainPermanentBlock(pod, budget, disruption) {
+    const { workloads, replicasOf, otherNodes } = disruption;
+    if (budget.isPause || ((0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.nodes.length === 0))
+        return null;
+    if (!pod.ready || workloads.nodes.kind === 'unknown')
+        return null;
+    const leaving = listReadyLeavingPods(budget, disruption);
+    if (leaving.length <= budget.disruptionsAllowed)
+        return null;
+    if (otherNodes.nodes.length === 0 && leaving.length > budget.slack)
+        return 'needs it, and there is no other node';
+    if (budget.slack <= 0 && isOnlyInstance(pod, budget, disruption))
+        return 'requires the only instance';
+    const coversAllReplicas = replicasOf(pod).every((each) => covers(budget, each) || each.phase === 'Pending');
+    if (budget.owner !== null || !(0,pods_workloads/* isReplica */.Pk)(pod) || !coversAllReplicas)
+        return null;
+    if (budget.slack <= 0)
+        return 'requires every replica';
+    const stuck = listStuckReplicas(pod, budget, disruption);
+    const [first] = stuck;
+    if (first === undefined || stuck.filter((each) => each !== pod).length < budget.slack)
+        return null;
+    const fit = stuck.length === 1 ? 'fits' : 'fit';
+    return `lets ${(0,sentences/* count */.U9)(budget.slack, 'pod')} be down, but ${stuck.length} ${fit} no other node: ${otherNodes.explain(first)}`;
+}
+function isOnlyInstance(pod, budget, { replicasOf, clusterPods }) {
+    const isStateful = pod.claims.length > 0 && pod.controller?.kind !== 'VirtualMachineInstance';
+    if (pod.controller !== null && !(0,pods_workloads/* isReplica */.Pk)(pod) && !isStateful)
+        return false;
+    return replicasOf(pod).length === 1 && clusterPods.every((each) => each === pod || !covers(budget, each));
+}
+function listStuckReplicas(pod, budget, disruption) {
+    const { node, replicasOf, otherNodes } = disruption;
+    const isHereOrUnscheduled = (each) => each.node === node || each.node === '';
+    const replicas = replicasOf(pod).filter(isHereOrUnscheduled);
+    const candidates = new Set([...listReadyLeavingPods(budget, disruption), ...replicas]);
+    return [...candidates].filter((each) => !otherNodes.admits(each));
+}
+function listBlockingDeadReplicas(pod, budget, disruption) {
+    const { clusterPods, otherNodes, deadNodes = [] } = disruption;
+    if (!pod.ready || budget.owner !== null || deadNodes.length === 0)
+        return [];
+    const staysDown = (each) => each.controller?.kind === 'StatefulSet' || ((0,pods_workloads/* isReplica */.Pk)(each) && !(0,pods_workloads/* isTerminating */.fy)(each) && !otherNodes.admits(each));
+    const dead = clusterPods.filter((each) => deadNodes.includes(each.node) && covers(budget, each) && staysDown(each));
+    const stuck = listStuckReplicas(pod, budget, disruption).filter((each) => each !== pod);
+    return dead.length + stuck.length >= budget.slack ? dead : [];
+}
+function listReadyLeavingPods(budget, { evictedPods }) {
+    return evictedPods.filter((pod) => covers(budget, pod) && pod.ready);
+}
+function covers(budget, pod) {
+    return (0,scheduling/* findBudgets */.o$)(pod, [budget]).length > 0;
+}
+
+// EXTERNAL MODULE: ./lib/core/operations/remedy.js
+var remedy = __webpack_require__(63412);
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/dns.js
+
+
+
+
+
+
+const ADD_REPLICA = `Run a second DNS pod first: "kubectl ${(0,dns/* scaleDnsArguments */.E1)(2).join(' ')}".`;
+const EFFECT = 'jobs on other nodes cannot resolve names';
+function checkDns(disruption, isFirstUpgraded) {
+    const { workloads, node, clusterPods, otherNodes, fates, pods } = disruption;
+    if (otherNodes.nodes.length === 0)
+        return [];
+    const ready = (0,dns/* readyDnsPods */.pt)(clusterPods, (0,known/* valueOr */.dd)(workloads.nodes, []));
+    const [kept] = ready.every((pod) => fates.get(pod)?.kind === 'stays') ? ready : [];
+    if (kept !== undefined && pods !== 'keep-running') {
+        const summary = `Cluster DNS stays on ${node}, so ${EFFECT} while that node is down`;
+        if (otherNodes.admits(kept))
+            return warnIfAny(summary, [(0,pods_workloads/* keyOf */.TN)(kept)], ADD_REPLICA);
+        const pod = `${(0,pods_workloads/* keyOf */.TN)(kept)} (${otherNodes.explain(kept)})`;
+        return warnIfAny(summary, [pod], 'Let another node run the DNS pod, or choose a time without jobs.');
+    }
+    const dnsPods = clusterPods.filter(dns/* isDnsPod */.Lu);
+    if (!isFirstUpgraded || dnsPods.length !== 1)
+        return [];
+    const summary = `If the new release changes CoreDNS, ${EFFECT} while k3s replaces the only DNS pod`;
+    return warnIfAny(summary, dnsPods.map(pods_workloads/* keyOf */.TN), ADD_REPLICA);
+}
+function checkDnsIsUp({ workloads }) {
+    const { pods, nodes } = workloads;
+    if (pods.kind === 'unknown' || nodes.kind === 'unknown')
+        return [];
+    if ((0,dns/* readyDnsPods */.pt)(pods.value, nodes.value).length > 0)
+        return [];
+    const evidence = 'Cluster DNS is down already, so no job can resolve a name.';
+    return [{ status: 'warning', evidence, fix: `${(0,sentences/* capitalize */.ZH)((0,remedy/* quoteCommands */.PH)(remedy/* STATUS */.XQ))} shows why.` }];
+}
+
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/end-state.js
+
+
+
+
+
+function findDisplaced(workloads, disruptions, changes) {
+    const endState = new EndState(workloads, disruptions, changes);
+    const pods = (0,unschedulable/* replaceablePods */.Jx)(workloads).flatMap((pod) => endState.placePod(pod) ?? []);
+    const scaleSets = (0,known/* valueOr */.dd)(workloads.scaleSets, []).flatMap((set) => endState.placeScaleSet(set) ?? []);
+    return [...pods, ...scaleSets];
+}
+class EndState {
+    #disruptions;
+    #currentNodes;
+    #finalNodes;
+    #lastingPods;
+    #before;
+    #after;
+    constructor(workloads, disruptions, changes) {
+        const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
+        const volumes = (0,known/* valueOr */.dd)(workloads.volumes, []);
+        this.#disruptions = new Map(disruptions.map((disruption) => [disruption.node, disruption]));
+        this.#currentNodes = nodes;
+        this.#lastingPods = (0,unschedulable/* lastingPods */.pb)(workloads);
+        const disrupted = nodes.filter(({ name }) => this.#disruptions.has(name));
+        this.#before = new scheduling/* Placement */.W(disrupted.map(scheduling/* asReadyAndUncordoned */.uF), this.#lastingPods, volumes);
+        const changed = (0,node_changes/* applyChanges */.YF)([...nodes, ...guessJoiningNodes(nodes, disrupted, changes)], changes);
+        this.#finalNodes = changed.filter(({ name }) => !this.#disruptions.get(name)?.isRemoved);
+        const preferred = this.#finalNodes.toSorted((a, b) => Number(this.#isInService(b)) - Number(this.#isInService(a)));
+        const stayingPods = this.#lastingPods.filter((pod) => !this.#losesNode(pod));
+        this.#after = new scheduling/* Placement */.W(preferred.map(scheduling/* asReadyAndUncordoned */.uF), stayingPods, volumes);
+    }
+    placePod(pod) {
+        const isScheduled = pod.node !== '';
+        if (isScheduled && !this.#losesNode(pod))
+            return null;
+        return this.#place(pod, isScheduled ? pod.node : this.#before.nodeFor(pod), pod);
+    }
+    placeScaleSet(scaleSet) {
+        return this.#place(scaleSet, this.#before.nodeFor(scaleSet), null);
+    }
+    #place(placeable, lostNode, pod) {
+        const disruption = this.#disruptions.get(lostNode ?? '');
+        if (disruption === undefined)
+            return null;
+        const displaced = (fate, cause) => {
+            return { placeable, node: disruption.node, fate, text: `${(0,unschedulable/* describePlaceable */.l$)(placeable)} (${cause})` };
+        };
+        const target = this.#after.nodeFor(placeable);
+        if (target === undefined)
+            return displaced(this.#judgeFate(placeable, disruption, pod), this.#after.explain(placeable));
+        if (pod !== null && this.#lastingPods.includes(pod))
+            this.#after.assign(pod, target);
+        const isTargetInService = this.#finalNodes.some((node) => node.name === target && this.#isInService(node));
+        return isTargetInService ? null : displaced('waiting', target);
+    }
+    #judgeFate(placeable, disruption, pod) {
+        if (!disruption.isRemoved)
+            return pod !== null && this.#keepsRunning(pod, disruption) ? 'unreplaceable' : 'unschedulable';
+        const isNodeDown = this.#currentNodes.some(({ name, ready }) => name === disruption.node && !ready);
+        return isNodeDown || this.#after.lacksVolumeOf(placeable) ? 'abandoned' : 'unschedulable';
+    }
+    #isInService({ name, ready, unschedulable }) {
+        const disruption = this.#disruptions.get(name);
+        return disruption === undefined ? ready && !unschedulable : !disruption.staysCordoned;
+    }
+    #losesNode(pod) {
+        if (!this.#disruptions.has(pod.node))
+            return false;
+        return !this.#finalNodes.some((node) => node.name === pod.node && !(0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(node)));
+    }
+    #keepsRunning(pod, disruption) {
+        const node = this.#finalNodes.find(({ name }) => name === pod.node);
+        const isEvicted = isEmptied(disruption) && disruption.fates.get(pod)?.kind !== 'stays';
+        if (node === undefined || isEvicted)
+            return false;
+        return (0,scheduling/* asReadyAndUncordoned */.uF)(node).taints.every((taint) => taint.effect !== 'NoExecute' || (0,scheduling/* tolerates */.GD)(pod.tolerations, taint));
+    }
+}
+function guessJoiningNodes(nodes, disrupted, changes) {
+    const names = new Set(changes.map(({ node }) => node).filter((name) => nodes.every((node) => node.name !== name)));
+    return [...names].flatMap((name) => disrupted.map((model) => {
+        const labels = { ...model.labels, 'kubernetes.io/hostname': name };
+        return { ...model, name, labels, taints: [], ready: false };
+    }));
+}
+
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/longhorn.js
+
+
+
+
+const MOVES = 'block-for-eviction-if-contains-last-replica';
+const STOPS = 'allow-if-replica-is-stopped';
+function checkLonghorn(disruption) {
+    const { workloads, node, pods, isDrained, isRemoved, otherNodes, evictedPods, deadNodes = [] } = disruption;
+    if (workloads.longhorn === undefined || pods === 'keep-running')
+        return [];
+    if (workloads.longhorn.kind === 'unknown')
+        return reportUnread("Longhorn's volumes", workloads.longhorn, { isRequired: isRemoved });
+    const { volumes, policy } = workloads.longhorn.value;
+    const others = (0,lists/* namesOf */.eZ)(otherNodes.nodes).filter((name) => !deadNodes.includes(name));
+    const canMove = ({ isPinned }) => isDrained && !isPinned && others.length > 0;
+    const movingClaims = evictedPods.flatMap((pod) => otherNodes.admits(pod) ? pod.claims.map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name })) : []);
+    const mayStop = ({ name, attachedTo }) => policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo) && !movingClaims.includes(name));
+    const getsCopy = (volume) => canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
+    const last = volumes
+        .filter(({ healthyOn }) => healthyOn.includes(node) && !healthyOn.some((name) => others.includes(name)))
+        .filter((volume) => !getsCopy(volume) && (isRemoved || !mayStop(volume)));
+    if (last.length === 0)
+        return isRemoved ? reportRemoval(disruption) : [];
+    const fixes = [];
+    if (last.some(canMove)) {
+        const byPolicy = volumes.some(({ isPinned }) => isPinned)
+            ? ''
+            : `, or set node-drain-policy to ${MOVES}, so that a drain moves the replica`;
+        fixes.push(`In Longhorn, give such a volume a replica on another node${byPolicy}.`);
+    }
+    if (!last.every(canMove)) {
+        const fix = isRemoved
+            ? 'move the data yourself, or delete the volume'
+            : `set its node-drain-policy to ${STOPS}, so that the volume stops with the node`;
+        fixes.push(`If Longhorn cannot move a replica, as that of a strict-local volume, ${fix}.`);
+    }
+    const isMandatory = isDrained && !last.every(mayStop);
+    fixes.push(isMandatory ? 'No override lifts this.' : `To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`);
+    const summary = `${node} has the only healthy replica of these Longhorn volumes`;
+    return refuseIfAny(summary, (0,lists/* namesOf */.eZ)(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
+}
+function reportRemoval({ node, clusterPods }) {
+    if (!clusterPods.some((pod) => pod.node === node && (0,pods_workloads/* isInstanceManager */.Ng)(pod)))
+        return [];
+    const evidence = `The Longhorn replicas on ${node} leave the cluster with it. Longhorn rebuilds each from another replica, if a node has room.`;
+    const fix = 'Keep the disk until Longhorn shows every volume as healthy, and then delete the node in Longhorn.';
+    return [{ status: 'warning', evidence, fix }];
+}
+
+// EXTERNAL MODULE: ./lib/core/state/role-change/taints.js
+var role_change_taints = __webpack_require__(56120);
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/placement.js
+
+
+
+
+
+
+
+
+function checkPlacement(disruption, displaced, changes) {
+    const { workloads, node, isRemoved, clusterPods } = disruption;
+    const isRequired = isRemoved || changes.some((change) => change.node === node);
+    if (workloads.pods.kind === 'unknown')
+        return reportUnread('pods', workloads.pods, { isRequired });
+    if (workloads.nodes.kind === 'unknown')
+        return reportUnread('Nodes', workloads.nodes, { isRequired });
+    if (workloads.volumes.kind === 'unknown' && clusterPods.some(({ claims }) => claims.length > 0))
+        return reportUnread('PersistentVolumes', workloads.volumes, { isRequired });
+    const results = [...reportEndState(disruption, displaced), ...checkUnusedClaims(disruption, changes)];
+    if (workloads.scaleSets.kind === 'unknown')
+        results.push(...reportUnread('runner scale sets', workloads.scaleSets, { isRequired }));
+    if (isEmptied(disruption) || isRemoved)
+        results.push(...checkDuringDrain(disruption, displaced));
+    return results;
+}
+function reportEndState({ node, isRemoved }, displaced) {
+    const withFate = (fate) => displaced.filter((each) => each.node === node && each.fate === fate).map(({ text }) => text);
+    const after = `After ${isRemoved ? 'the removal of' : 'the change of'} ${node}`;
+    return [
+        ...failIfAny(`${after}, these pods would stay Pending for good`, withFate('unschedulable'), unschedulable/* UNSCHEDULABLE_FIX */.gJ),
+        ...warnIfAny(`${after}, these pods stay Pending`, withFate('abandoned'), 'Delete them, or move them and their data.'),
+        ...warnIfAny(`${after}, no node can run a replacement of these pods`, withFate('unreplaceable'), unschedulable/* UNSCHEDULABLE_FIX */.gJ),
+        ...warnIfAny(`${after}, these pods depend on a node that is not in service`, withFate('waiting'), 'They stay Pending until that node is Ready and uncordoned.'),
+    ];
+}
+function checkUnusedClaims(disruption, changes) {
+    const { workloads, node, clusterPods } = disruption;
+    const addedTaints = changes.flatMap((change) => (change.node === node && 'add' in change ? change.add : []));
+    const taint = addedTaints.find((each) => (0,role_change_taints/* parseTaint */.kR)(each).effect !== 'PreferNoSchedule');
+    if (taint === undefined)
+        return [];
+    const usedClaims = new Set(clusterPods.flatMap((pod) => [...pod.claims, ...pod.ephemeralClaims].map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name }))));
+    const unusedClaims = (0,known/* valueOr */.dd)(workloads.volumes, []).flatMap(({ claim, nodeAffinity }) => {
+        if (claim === null || usedClaims.has((0,pods_workloads/* keyOf */.TN)(claim)))
+            return [];
+        const nodesWithAccess = (0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity ?? [], each));
+        const isOnlyHere = nodesWithAccess.length === 1 && nodesWithAccess[0]?.name === node;
+        return isOnlyHere ? (0,pods_workloads/* keyOf */.TN)(claim) : [];
+    });
+    return warnIfAny(`${node} gets the taint ${taint}, and has the volumes of these claims, which no pod uses now`, unusedClaims, 'Give their pods a toleration for that taint, or the pods will stay Pending.');
+}
+function checkDuringDrain(disruption, displaced) {
+    const { workloads, node, evictedPods, otherNodes } = disruption;
+    const hasFinalNode = (each) => displaced.every(({ placeable }) => placeable !== each);
+    const isAnyRunner = (pod) => disruption.isRunner(pod) || (0,pods_workloads/* hasRunnerOwner */.QP)(pod);
+    const pods = evictedPods.filter((pod) => pod.controller !== null && !isAnyRunner(pod) && hasFinalNode(pod));
+    const thisNode = (0,known/* valueOr */.dd)(workloads.nodes, []).find(({ name }) => name === node);
+    const fitsThisNode = (set) => thisNode !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(set, (0,scheduling/* asReadyAndUncordoned */.uF)(thisNode)) === null;
+    const scaleSets = (0,known/* valueOr */.dd)(workloads.scaleSets, []).filter((set) => fitsThisNode(set) && hasFinalNode(set));
+    const pending = [...pods, ...scaleSets].filter((each) => !otherNodes.admits(each) && !otherNodes.lacksVolumeOf(each));
+    const serving = pods.filter((pod) => pod.phase === 'Running' && !(0,pods_workloads/* isJobPod */.NH)(pod) && !(0,dns/* isDnsPod */.Lu)(pod));
+    const onlyReplicas = serving.filter((pod) => !(0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.admits(pod) && !hasReplicaElsewhere(pod, disruption));
+    return [
+        ...warnIfAny(`These pods on ${node} currently fit no other node, so they stay Pending while it is cordoned`, pending.map((each) => `${(0,unschedulable/* describePlaceable */.l$)(each)} (${otherNodes.explain(each)})`), 'Plan for the downtime. Unless they keep data there, you can add a node that can run them, or relax their scheduling constraints.'),
+        ...warnIfAny(`These pods on ${node} have no replica on another node, so they are unavailable until their replacements start`, onlyReplicas.map(pods_workloads/* keyOf */.TN), 'If a short outage is not acceptable, run a second replica where that is possible.'),
+    ];
+}
+function hasReplicaElsewhere(pod, { replicasOf }) {
+    const isServing = (other) => other.phase === 'Running' && !(0,pods_workloads/* isTerminating */.fy)(other);
+    return replicasOf(pod).some((other) => other.node !== pod.node && isServing(other));
+}
+
+// EXTERNAL MODULE: ./lib/core/state/pods/host-paths.js
+var host_paths = __webpack_require__(65139);
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/volumes.js
+
+
+
+
+
+
+
+
+
+
+function checkVolumes(disruption, displaced) {
+    const { workloads, node, isRemoved } = disruption;
+    const { volumes, nodes, pods } = workloads;
+    if (volumes.kind === 'unknown')
+        return reportUnread('PersistentVolumes', volumes, { isRequired: isRemoved });
+    if (nodes.kind === 'unknown')
+        return reportUnread('Nodes', nodes, { isRequired: isRemoved });
+    if (pods.kind === 'unknown')
+        return reportUnread('pods', pods, { isRequired: isRemoved });
+    const localVolumes = describeClaimedVolumes(disruption, volumes.value, pods.value);
+    if (isRemoved)
+        return checkRemoval(disruption, localVolumes);
+    const rejectsPodsAfterwards = displaced.some((each) => each.node === node && each.placeable.claims.length > 0);
+    const until = rejectsPodsAfterwards ? 'admits them again' : 'is uncordoned';
+    return [
+        ...refuseIfAny(`These pods would start on another node, without their files on ${node}`, listRefused(disruption, 'local-volumes'), (0,advice/* adviseOnFiles */.ri)(node)),
+        ...warnIfAny(`These pods on ${node} may start on another node, without their files`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.files)).map(pods_workloads/* keyOf */.TN), 'Copy what they still need before the run.'),
+        ...warnIfAny(`These volumes exist only on ${node}, so their pods cannot use them until it ${until}`, localVolumes, 'Plan for the downtime, or move the data to replicated storage.'),
+        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.files))),
+    ];
+}
+function checkRemoval(disruption, claimed) {
+    const { workloads, node } = disruption;
+    const retained = (0,known/* valueOr */.dd)(workloads.volumes, []).filter((volume) => volume.isReleased && volume.isRetained && existsOnlyHere(volume, disruption));
+    const paths = (0,host_paths/* listHostPaths */.D$)(workloads, node).filter(({ isData }) => isData);
+    const unclaimed = [
+        ...retained.map(({ name }) => `${name} (retained)`),
+        ...paths.map(({ path, name }) => `${path} (${name})`),
+    ];
+    const isDead = (0,known/* valueOr */.dd)(workloads.nodes, []).some(({ name, ready }) => name === node && !ready);
+    const mayBeShared = paths.length + listRefused(disruption, 'local-volumes').length > 0 && !isDead;
+    const consent = mayBeShared ? ` ${(0,advice/* offerConsentForFiles */.rI)()}` : '';
+    const summary = `${node} is being removed, but these volumes exist only there`;
+    return [
+        ...refuseIfAny(summary, isDead ? claimed : [...claimed, ...unclaimed], `Move the data, and delete the pods, claims and PersistentVolumes that still use it there.${consent} To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`),
+        ...warnIfAny(summary, isDead ? unclaimed : [], 'If the disk can still be read, copy them before you wipe it.'),
+    ];
+}
+function existsOnlyHere({ nodeAffinity }, { workloads, node, removedNodes }) {
+    const names = (0,lists/* namesOf */.eZ)((0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity ?? [], each)));
+    return names.includes(node) && names.every((name) => name === node || removedNodes.includes(name));
+}
+function describeClaimedVolumes(disruption, volumes, allPods) {
+    const { isRemoved, evictedPods, fates, otherNodes } = disruption;
+    const ephemeralClaims = new Set(allPods.flatMap(({ namespace, ephemeralClaims }) => ephemeralClaims.map((name) => (0,pods_workloads/* keyOf */.TN)({ namespace, name }))));
+    const pods = isRemoved ? [...fates.keys()] : evictedPods.filter((pod) => !otherNodes.mayAdmitLater(pod));
+    return volumes.flatMap((volume) => {
+        const { claim } = volume;
+        if (claim === null || ephemeralClaims.has((0,pods_workloads/* keyOf */.TN)(claim)))
+            return [];
+        const users = pods.filter((pod) => pod.namespace === claim.namespace && pod.claims.includes(claim.name));
+        if (!isRemoved && users.length === 0)
+            return [];
+        const isUsedHere = (0,host_paths/* mayHoldData */.VL)(volume.path) && users.some((pod) => !pod.isSafeToEvict);
+        if (!isUsedHere && !existsOnlyHere(volume, disruption))
+            return [];
+        const details = [`claim ${(0,pods_workloads/* keyOf */.TN)(claim)}`, ...users.map((pod) => `pod ${(0,pods_workloads/* keyOf */.TN)(pod)}`)];
+        return `${volume.name} (${details.join(', ')})`;
+    });
+}
+
+// EXTERNAL MODULE: ./lib/core/etcd-fitness/published.js
+var published = __webpack_require__(46313);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection.js
+var collection = __webpack_require__(23658);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
+// EXTERNAL MODULE: ./lib/core/preflight/check.js
+var check = __webpack_require__(7063);
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/vote-only.js
+
+
+
+
+
+
+
+
+
+
+
+function checkVoteOnly(workloads, disruptions, changes, displaced, now) {
+    const secondsSinceOutage = (0,published/* parseSecondsSinceOutage */.sk)(workloads.voteOnlyStatus ?? '', now);
+    const secondsLeft = (node) => collection/* VOTE_ONLY_SECONDS */.ge - (secondsSinceOutage.get(node) ?? Number.NaN);
+    const closing = disruptions.filter((each) => each.restartsServerContainer && secondsLeft(each.node) > 0);
+    const tainted = (0,known/* valueOr */.dd)(workloads.nodes, []).filter(({ taints }) => taints.map(role_change_taints/* formatTaint */.eh).includes(collection/* VOTE_ONLY */.mQ));
+    const closed = [...new Set([...closing.map(({ node }) => node), ...tainted.map(({ name }) => name)])].sort();
+    if (closed.length === 0)
+        return [];
+    const evicted = new Set(disruptions.flatMap(({ evictedPods }) => evictedPods));
+    const awaited = new Set((0,unschedulable/* lastingPods */.pb)(workloads).filter((pod) => pod.ready && evicted.has(pod)));
+    for (const { placeable } of displaced)
+        awaited.delete(placeable);
+    const taints = closed.map((node) => ({ node, add: [collection/* VOTE_ONLY */.mQ], remove: [] }));
+    const stranded = findDisplaced(workloads, disruptions, [...changes, ...taints]).filter(({ placeable, fate }) => fate !== 'unreplaceable' && awaited.has(placeable));
+    if (stranded.length === 0)
+        return [];
+    const pods = (0,pods_workloads/* listObjects */.L)(stranded.map(({ placeable }) => (0,pods_workloads/* keyOf */.TN)(placeable)));
+    const evidence = `After this run, ${role_controller/* THE_ROLE_CONTROLLER */.ww} would keep new pods off ${(0,lists/* formatList */.ki)(closed)} with the taint ${collection/* VOTE_ONLY */.mQ}. These pods would have no node: ${pods}.`;
+    const seconds = Math.max(...closed.map(secondsLeft));
+    const when = seconds > 0 ? `in ${(0,time/* formatAge */.nV)(seconds, Math.ceil)}` : 'once that taint is lifted';
+    const hosts = disruptions.filter((each) => stranded.some(({ node }) => node === each.node)).map(({ host }) => host);
+    return [
+        (0,check/* createResultBuilder */.Vt)('pod-placement')('failure', hosts, evidence, `Run this again ${when}, or ${role_controller/* END_VOTE_ONLY */.SB}.`),
+    ];
+}
+
+;// CONCATENATED MODULE: ./lib/core/preflight/pods/workloads.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, changes = [], storageResults = []) {
+    const all = buildDisruptions(workloads, nodes, changes, drain === 'wait', now);
+    const losingPods = all.filter((each) => isEmptied(each) || each.isRemoved);
+    const hasNodeChange = ({ node }) => changes.some((change) => change.node === node);
+    const displaced = findDisplaced((0,unschedulable/* withoutVoteOnly */.T7)(workloads), all, changes);
+    const voteOnly = checkVoteOnly(workloads, all, changes, displaced, now);
+    const firstUpgraded = all.find(({ upgradesServer }) => upgradesServer);
+    const checks = [
+        {
+            code: 'runner-selector',
+            targets: drain === 'wait' ? all : [],
+            check: checkRunners,
+            passed: `${(0,option_names/* bareOption */.kx)('runner-selector')} is valid.`,
+        },
+        {
+            code: 'disruption-budgets',
+            targets: all.filter(isEmptied),
+            check: checkBudgets,
+            passed: 'No PodDisruptionBudget blocks an eviction.',
+        },
+        { code: 'bare-pods', targets: losingPods, check: checkBarePods, passed: 'No pod without a controller is evicted.' },
+        {
+            code: 'jobs',
+            targets: losingPods,
+            check: (each) => checkJobs(each, drainTimeoutSeconds),
+            passed: 'No Kubernetes Job is interrupted.',
+        },
+        {
+            code: 'pod-placement',
+            targets: all.filter((each) => losingPods.includes(each) || hasNodeChange(each)),
+            check: (each) => checkPlacement(each, displaced, changes),
+            passed: 'No pod is known to lack another node.',
+        },
+        {
+            code: 'cluster-dns',
+            targets: (0,known/* valueOr */.dd)(workloads.dns, 'disabled') === 'disabled' ? [] : all,
+            check: (each) => {
+                const outage = each === all[0] ? checkDnsIsUp(each) : [];
+                return [...outage, ...checkDns(each, each === firstUpgraded)];
+            },
+            passed: 'The plan does not interrupt DNS for other nodes.',
+        },
+        {
+            code: 'local-volumes',
+            targets: losingPods,
+            check: (each) => [...checkVolumes(each, displaced), ...checkLonghorn(each)],
+            passed: 'No local volume is affected.',
+        },
+    ];
+    return [
+        ...storageResults,
+        ...checks.flatMap((check) => runCheck(check, [...voteOnly, ...storageResults])),
+        ...voteOnly,
+    ];
+}
+function runCheck({ code, targets, check, passed }, further) {
+    const results = targets.flatMap((target) => check(target).map((result) => ({ ...result, code, hosts: [target.host] })));
+    const hasFindings = results.length > 0 || further.some((result) => result.code === code);
+    if (hasFindings || targets.length === 0)
+        return results;
+    return [{ code, status: 'pass', hosts: targets.map(({ host }) => host), evidence: passed, fix: null }];
+}
+function checkRunners({ workloads, node, isDrained, runnerPods, evictedPods }) {
+    const selector = (0,option_names/* bareOption */.kx)('runner-selector');
+    if (workloads.runners.kind === 'invalid') {
+        const evidence = `Kubernetes rejects ${selector}: ${workloads.runners.why}.`;
+        const fix = `Set ${selector} to a label selector as for "kubectl get pods -l", such as app=runner.`;
+        return [{ status: isDrained ? 'failure' : 'warning', evidence, fix, isMandatory: true }];
+    }
+    if (workloads.runners.kind === 'unknown')
+        return reportUnread('runner pods', workloads.runners, { isRequired: isDrained });
+    if (workloads.pods.kind === 'unknown')
+        return reportUnread('pods', workloads.pods, { isRequired: false });
+    return warnIfAny(`${node} is not drained, so jobs in these runner pods may be interrupted`, isDrained ? [] : [...runnerPods, ...evictedPods.filter(pods_workloads/* hasRunnerOwner */.QP)].map(pods_workloads/* keyOf */.TN), 'Only a Ready node that runs k3s is drained. Restore the node first, or wait until the jobs have ended.');
+}
+const mayEndPods = ({ isDrained, pods }) => isDrained && pods !== 'keep-running';
+function checkBarePods(disruption) {
+    const { workloads, node } = disruption;
+    if (workloads.pods.kind === 'unknown')
+        return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
+    return [
+        ...refuseIfAny(`These pods on ${node} would be lost`, listRefused(disruption, 'bare-pods'), (0,advice/* adviseOnBarePods */.A$)()),
+        ...warnIfAny(`These pods on ${node} have no controller, so they are deleted and not recreated`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.bare)).map(pods_workloads/* keyOf */.TN), 'Recreate them afterwards.'),
+        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.bare))),
+    ];
+}
+function checkJobs(disruption, waitSeconds) {
+    const { workloads, node, now } = disruption;
+    if (workloads.pods.kind === 'unknown')
+        return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
+    const secondsOf = (pod) => (now - pod.startedAt) / 1000;
+    const awaited = listPodsWith(disruption, ({ kind }) => kind === 'awaited').filter((pod) => !(0,fate/* isRunningHelm */.WK)(pod));
+    const overdue = awaited.filter((pod) => secondsOf(pod) > waitSeconds);
+    return [
+        ...refuseIfAny(`These Jobs on ${node} have already run for longer than the drain would wait (${(0,option_names/* bareOption */.kx)('drain-timeout')})`, overdue.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,time/* formatAge */.nV)(secondsOf(pod))})`), (0,advice/* adviseOnJobs */.AJ)()),
+        ...warnIfAny(`These Jobs on ${node} are interrupted`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.job)).map(pods_workloads/* keyOf */.TN), 'An interrupted Job starts again, or fails if it has reached its backoffLimit.'),
+        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.job))),
+        ...passIfAny(`The drain of ${node} waits for these Jobs`, awaited.filter((pod) => !overdue.includes(pod))),
+    ];
 }
 
 
@@ -28072,7 +29067,8 @@ function checkNodeOperation(scope) {
 }
 function checkUpgrade(scope) {
     const paths = (0,check/* mergeByEvidence */.Jr)(scope.changing.flatMap((host) => checkPath(scope, host)));
-    return [...paths, ...(0,known_issues/* checkKnownIssues */.wm)(scope)];
+    const mandatory = paths.filter(({ isMandatory }) => isMandatory);
+    return [...(mandatory.length > 0 ? mandatory : paths), ...(0,known_issues/* checkKnownIssues */.wm)(scope)];
 }
 function checkPath({ facts }, upgraded) {
     const { name, host, nodeVersion: from, declaredVersion: to } = upgraded;
@@ -28475,6 +29471,164 @@ function adviseCatchingUp(facts, agent, version) {
     if (declared !== '' && (!(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(declared, version) || (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
         return { fix: `${warning}To let ${name} catch up, ${run}`, actions: [upgrade] };
     return { fix: `${warning}Declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
+}
+
+
+/***/ }),
+
+/***/ 65072:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   KV: () => (/* binding */ listPathUses),
+/* harmony export */   TJ: () => (/* binding */ listContainerChanges),
+/* harmony export */   W_: () => (/* binding */ checkNodeStorage)
+/* harmony export */ });
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_pods_host_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65139);
+/* harmony import */ var _core_state_pods_scheduling_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38846);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13890);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(81513);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7063);
+/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38500);
+
+
+
+
+
+
+
+
+
+
+const RESERVE_BYTES = 512 * 2 ** 20;
+const EVICTION_THRESHOLD = 0.05;
+const LARGE_BYTES = 2 ** 30;
+const describeUse = ({ path, name }) => `${path} (${name})`;
+function listContainerChanges(scope) {
+    return scope.changing.flatMap((host) => {
+        const start = scope
+            .stepsOf(host)
+            .findLast((step) => step.action === 'start-service' || step.action === 'restart-service' || step.action === 'run-command');
+        const roleWithData = host.current?.storage?.holder ?? null;
+        if (start === undefined || roleWithData === null)
+            return [];
+        const isRestart = roleWithData === start.role;
+        if (isRestart && !(0,_scope_js__WEBPACK_IMPORTED_MODULE_7__/* .isRunning */ .W_)(host, roleWithData))
+            return [];
+        return { host, role: start.role, isRestart };
+    });
+}
+function listPathUses(workloads, { host }) {
+    const node = host.nodeName ?? host.name;
+    const pods = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(workloads.pods, []).filter((pod) => pod.node === node);
+    const hostPaths = (0,_core_state_pods_host_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .listHostPaths */ .D$)(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
+    return [...listVolumePaths(workloads, node, pods), ...hostPaths];
+}
+function listVolumePaths(workloads, node, pods) {
+    const usedClaims = pods.flatMap((pod) => pod.claims.map((name) => (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)({ ...pod, name })));
+    const ephemeralClaims = pods.flatMap((pod) => pod.ephemeralClaims.map((name) => (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)({ ...pod, name })));
+    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(workloads.volumes, []).flatMap(({ name, path, claim, isRetained, nodeAffinity }) => {
+        const nodes = nodeAffinity && (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(workloads.nodes, []).filter((each) => (0,_core_state_pods_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .matchesNode */ .ck)(nodeAffinity, each));
+        const mayBeHere = !nodes || nodes.some((each) => each.name === node);
+        if (path === '' || !mayBeHere)
+            return [];
+        if (claim === null)
+            return { path, name: `volume ${name}`, isClaimed: false, isData: isRetained, isCertain: false };
+        const key = (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)(claim);
+        if (ephemeralClaims.includes(key))
+            return [];
+        const isCertain = nodes?.length === 1 || usedClaims.includes(key);
+        return { path, name: `volume ${name}, claim ${key}`, isClaimed: true, isData: true, isCertain };
+    });
+}
+function checkNodeStorage(change, workloads, evidence) {
+    const { name } = change.host;
+    const unchecked = (why) => (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('local-volumes')('unknown', [name], `The volumes on ${name} could not be checked: ${why}.`, 'Fix that, then run this again.');
+    if (evidence.kind === 'unknown')
+        return [unchecked(evidence.why)];
+    const unread = [workloads.volumes, workloads.nodes, workloads.pods].find((each) => each.kind === 'unknown');
+    if (unread !== undefined)
+        return [{ ...unchecked(unread.why), apiError: unread.why }];
+    const uses = listPathUses(workloads, change.host);
+    const { copy } = evidence.value;
+    const space = copy === null ? [] : [checkSpace(change, copy)];
+    return [...space, ...checkLosses(change, uses, evidence.value), ...checkOlderData(change, uses, evidence.value)];
+}
+const describeOverride = () => `To abandon the data, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('local-volumes')}.`;
+function checkSpace({ host: { name }, role }, copy) {
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('disk-space');
+    if (copy === 'unmeasured')
+        return result('unknown', [name], `The local-path volumes on ${name} take too long to measure here.`, 'A dry run of its promotion measures them.');
+    const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
+    const needed = bytes + RESERVE_BYTES;
+    const evidence = `${name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__/* .formatBytes */ .z)(freeBytes)} free, ` +
+        `and needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__/* .formatBytes */ .z)(needed)} to copy its local-path volumes and start the ${role}.`;
+    const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
+    const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
+    if (freeBytes < needed)
+        return result('failure', [name], evidence, fix);
+    if (freeBytes - bytes < totalBytes * EVICTION_THRESHOLD)
+        return result('warning', [name], `${evidence} The node would then be under disk pressure.`, fix);
+    if (role === 'server' && freeBytes < needed + bytes)
+        return result('warning', [name], `${evidence} A rollback would lack the space to copy them back.`, fix);
+    if (bytes < LARGE_BYTES)
+        return result('pass', [name], evidence);
+    return result('warning', [name], `${name} is down while ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__/* .formatBytes */ .z)(bytes)} of local-path volumes are copied. ` +
+        `The originals stay in ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .RETIRED_STORAGE */ .eE}.`, `To reclaim that space afterwards, run "${reclaimCommand}" there.`);
+}
+function checkLosses({ host, role, isRestart }, uses, { lostPaths, lostImages }) {
+    const { name } = host;
+    const lost = uses.filter((use) => lostPaths.some(({ path, isEmpty }) => path === use.path && (use.isCertain || !isEmpty)));
+    const blocks = (use) => use.isClaimed || (use.isData && (0,_scope_js__WEBPACK_IMPORTED_MODULE_7__/* .isRunning */ .W_)(host));
+    const lostVolumes = lost.filter(blocks).map(describeUse);
+    const lostFiles = lost.filter((use) => !blocks(use)).map(describeUse);
+    const needsMount = lost.some(({ path }) => (0,_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .isWithin */ .UO)(path, _core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .STORAGE */ .O3));
+    const move = needsMount
+        ? 'Move the data to a mount that both Compose services have at that path, and recreate the container.'
+        : `Move the data to a local-path volume in ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .STORAGE */ .O3}.`;
+    const release = needsMount ? '' : ' Then delete the pods, claims and PersistentVolumes that still use the old path.';
+    const loss = isRestart
+        ? `A restart can recreate the ${role} container on ${name}, which deletes`
+        : `The ${role} container on ${name} will not have`;
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('local-volumes');
+    const results = [];
+    if (lostVolumes.length > 0) {
+        const evidence = `${loss} these volumes: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(lostVolumes)}.`;
+        const fix = `${move}${release} ${describeOverride()}`;
+        results.push({ ...result('failure', [name], evidence, fix), namesOverride: true });
+    }
+    if (lostFiles.length > 0) {
+        const evidence = `${loss} these files: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(lostFiles)}.`;
+        results.push(result('warning', [name], evidence, `${move} A cache needs no action.`));
+    }
+    if (lostImages.length > 0) {
+        const evidence = `${loss} these imported images: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(lostImages)}.`;
+        results.push(result('warning', [name], evidence, 'Import them again afterwards, or push them to a registry.'));
+    }
+    return results;
+}
+function checkOlderData({ host: { name } }, uses, { leftovers }) {
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('local-volumes');
+    return leftovers.map(({ source, names, isDuplicate }) => {
+        const claimed = uses.filter((use) => use.isClaimed && names.some((each) => (0,_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .isWithin */ .UO)(use.path, `${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .STORAGE */ .O3}/${each}`)));
+        if (isDuplicate || claimed.length === 0) {
+            const evidence = `Older data in ${source} on ${name} is moved to ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .RETIRED_STORAGE */ .eE} ` + `and not served: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)}.`;
+            return { ...result('warning', [name], evidence, 'Copy what you still need from there.'), isAboutLeftovers: true };
+        }
+        const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this role ` +
+            `change would set the data aside: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(claimed.map(describeUse))}.`;
+        const fix = `Restore the data first, with the command that ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ)} prints. ${describeOverride()}`;
+        return {
+            ...result('failure', [name], evidence, fix),
+            actions: [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ],
+            namesOverride: true,
+            isAboutLeftovers: true,
+        };
+    });
 }
 
 
@@ -28956,19 +30110,22 @@ function summarizeDryRun(goal, plan, { firstFinding, preflight }) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Vc: () => (/* binding */ statusBlocks),
+/* harmony export */   _n: () => (/* binding */ forecastBlocks),
 /* harmony export */   _y: () => (/* binding */ statusEnding),
 /* harmony export */   lV: () => (/* binding */ statusTitle),
 /* harmony export */   oZ: () => (/* binding */ describeFirstError)
 /* harmony export */ });
 /* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(24604);
-/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(64887);
-/* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(83474);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(84957);
-/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81513);
-/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(82850);
-/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35383);
-/* harmony import */ var _summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(89097);
+/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(64887);
+/* harmony import */ var _core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43974);
+/* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(83474);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81513);
+/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(82850);
+/* harmony import */ var _block_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35383);
+/* harmony import */ var _summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89097);
+
 
 
 
@@ -28985,13 +30142,13 @@ function statusTitle({ clusters }) {
         return 'No cluster was found.';
     if (clusters.length === 1)
         return describeCluster(first);
-    const unchecked = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(clusters.filter(isUnobserved));
-    const unhealthy = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(clusters.filter((cluster) => !cluster.healthy && !isUnobserved(cluster)));
+    const unchecked = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(clusters.filter(isUnobserved));
+    const unhealthy = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(clusters.filter((cluster) => !cluster.healthy && !isUnobserved(cluster)));
     const sentences = [];
     if (unhealthy.length > 0)
-        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`);
+        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`);
     if (unchecked.length > 0)
-        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(unchecked)} could not be checked.`);
+        sentences.push(`${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(unchecked)} could not be checked.`);
     return sentences.join(' ') || `All ${clusters.length} clusters are healthy.`;
 }
 function isUnobserved({ hosts }) {
@@ -29006,19 +30163,28 @@ function describeFirstError({ clusters }) {
 }
 function statusBlocks(status, withSymptoms, mayRestart) {
     const sections = status.clusters.flatMap((cluster) => buildSection(cluster, withSymptoms, mayRestart?.get(cluster.name) ?? []));
-    return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
+    return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
+}
+function forecastBlocks({ failedChecks = [] }) {
+    const byCause = Map.groupBy(failedChecks, ({ evidence, fix }) => `${evidence} ${fix}`);
+    const rows = [...byCause].map(([text, group]) => [
+        [...new Set(group.map(({ change }) => change))].join(', '),
+        group[0]?.code ?? '',
+        text,
+    ]);
+    return rows.length === 0 ? [] : [{ kind: 'table', title: _core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_1__/* .FORECAST_TITLE */ .NI, head: ['change', 'check', 'cause'], rows }];
 }
 function statusEnding(status, mayRestart) {
-    const restarts = (0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__/* .describeNextRestarts */ .J)([...(mayRestart?.values() ?? [])].flat());
-    return [...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([statusTitle(status), ...restarts]), ...status.clusters.flatMap(errorBlocks)];
+    const restarts = (0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .describeNextRestarts */ .J)([...(mayRestart?.values() ?? [])].flat());
+    return [...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .textBlocks */ .IH)([statusTitle(status), ...restarts]), ...status.clusters.flatMap(errorBlocks)];
 }
 function errorBlocks({ problems }) {
-    return (0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Errors', problems.filter(({ severity, symptom }) => severity === 'error' && !symptom).map(toItem));
+    return (0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .listBlocks */ .ZV)('Errors', problems.filter(({ severity, symptom }) => severity === 'error' && !symptom).map(toItem));
 }
 function describeCluster(cluster) {
     const problems = cluster.problems.filter(({ symptom }) => !symptom);
     const bySeverity = Map.groupBy(problems, ({ severity }) => severity);
-    const counts = [...bySeverity].map(([severity, group]) => (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(group.length, severity));
+    const counts = [...bySeverity].map(([severity, group]) => (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(group.length, severity));
     const health = `${cluster.name || 'The cluster'} ${describeHealth(cluster)}`;
     return counts.length === 0 ? `${health}.` : `${health} (${counts.join(', ')}).`;
 }
@@ -29044,13 +30210,13 @@ function buildSection(cluster, withSymptoms, mayRestart) {
     const symptoms = withSymptoms ? cluster.problems.filter(({ symptom }) => symptom) : [];
     const candidates = cluster.healthy && cluster.situation === undefined ? cluster.candidates : [];
     return [
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([describeCluster(cluster)]),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .textBlocks */ .IH)([describeCluster(cluster)]),
         ...errorBlocks(cluster),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .textBlocks */ .IH)([...(0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_6__/* .describeNextRestarts */ .J)(mayRestart), ...describeLastResort(cluster)]),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Symptoms', symptoms.map(toItem)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .textBlocks */ .IH)([...(0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .describeNextRestarts */ .J)(mayRestart), ...describeLastResort(cluster)]),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .listBlocks */ .ZV)('Symptoms', symptoms.map(toItem)),
         ...readingBlocks(cluster),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Agents as servers', listCandidateItems(candidates)),
-        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_4__/* .listBlocks */ .ZV)('Warnings', warnings.map(toItem)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .listBlocks */ .ZV)('Agents as servers', listCandidateItems(candidates)),
+        ...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .listBlocks */ .ZV)('Warnings', warnings.map(toItem)),
     ];
 }
 function describeLastResort(cluster) {
@@ -29107,7 +30273,7 @@ function describeSnapshot({ datastore, snapshot }) {
         return [];
     if (snapshot.state !== 'found')
         return [`Newest snapshot: ${snapshot.state}`];
-    return [`Newest snapshot: ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)(snapshot.ageSeconds)} old, on ${snapshot.host}`, snapshot.path];
+    return [`Newest snapshot: ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(snapshot.ageSeconds)} old, on ${snapshot.host}`, snapshot.path];
 }
 function describeLastApplied({ lastApplied, enabled }) {
     const commit = lastApplied.state === 'found'
@@ -29125,14 +30291,14 @@ function describeLock({ lock }) {
 function describeTolerance({ faultTolerance, voters }) {
     if (faultTolerance === null)
         return 'unknown';
-    const tolerance = faultTolerance === 0 ? 'none' : (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(faultTolerance, 'server failure');
-    return voters === null ? tolerance : `${tolerance} (${voters.healthy} of ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(voters.total, 'voter')} healthy)`;
+    const tolerance = faultTolerance === 0 ? 'none' : (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(faultTolerance, 'server failure');
+    return voters === null ? tolerance : `${tolerance} (${voters.healthy} of ${(0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(voters.total, 'voter')} healthy)`;
 }
 function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }) {
     if (datastore === null)
         return 'unknown';
-    const quota = quotaBytes === null ? '' : ` of ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(quotaBytes)}`;
-    const size = databaseBytes === null ? 'size unknown' : (0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_7__/* .formatBytes */ .z)(databaseBytes) + quota;
+    const quota = quotaBytes === null ? '' : ` of ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(quotaBytes)}`;
+    const size = databaseBytes === null ? 'size unknown' : (0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(databaseBytes) + quota;
     if (datastore === 'sqlite')
         return `SQLite, ${size}`;
     if (alarms?.length === 0)
@@ -29140,8 +30306,8 @@ function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }) {
     return `etcd, ${size}, alarms ${alarms?.join(' and ') ?? 'unknown'}`;
 }
 function listCandidateItems(candidates) {
-    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_8__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
-    const exceedsLimit = candidates.length > _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy;
+    const groups = Map.groupBy(candidates, (each) => each.verdict + (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_9__/* .withoutNames */ .Fw)(describeBlockers(each), [each.host]));
+    const exceedsLimit = candidates.length > _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_2__/* .MAX_CANDIDATES */ .qy;
     return [...groups.values()].map((group) => ({
         code: null,
         text: describeCandidates(group, exceedsLimit),
@@ -29150,7 +30316,7 @@ function listCandidateItems(candidates) {
 function describeCandidates(group, exceedsLimit) {
     const [first] = group;
     const hosts = group.map(({ host }) => host);
-    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts, _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy);
+    const names = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts, _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_2__/* .MAX_CANDIDATES */ .qy);
     if (first.verdict === 'pass') {
         const warnings = [...new Set(group.flatMap(({ findings }) => findings.map(({ code }) => code)))];
         if (warnings.length === 0)
@@ -29161,7 +30327,7 @@ function describeCandidates(group, exceedsLimit) {
         return `${names} would fail preflight. ${describeBlockers(first)}`;
     if (first.findings.length > 0)
         return `Preflight is inconclusive for ${names}. ${describeBlockers(first)}`;
-    const limit = exceedsLimit ? `, and cover ${_core_status_candidates_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_CANDIDATES */ .qy} agents at most` : '';
+    const limit = exceedsLimit ? `, and cover ${_core_status_candidates_js__WEBPACK_IMPORTED_MODULE_2__/* .MAX_CANDIDATES */ .qy} agents at most` : '';
     return `Not checked: ${names}. The checks need the API and a running agent${limit}.`;
 }
 function describeBlockers({ findings }) {
@@ -29435,7 +30601,7 @@ function buildClusterSections(clusters, buildSection) {
 }
 function buildContent(report) {
     if (report.status !== undefined)
-        return (0,commands_status/* statusBlocks */.Vc)(report.status, true, report.mayRestart);
+        return [...(0,commands_status/* statusBlocks */.Vc)(report.status, true, report.mayRestart), ...(0,commands_status/* forecastBlocks */._n)(report)];
     if (report.explanation !== null)
         return explanationBlocks(report.explanation);
     const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report) : undefined;
@@ -31147,9 +32313,10 @@ function describeUnapplied(report) {
             action: 'Then re-run this check.',
             cli: `Once a terminal has applied it, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', skippedBase?.slice(0, 12) ?? 'HEAD')} to this command.`,
         });
+        const mayApply = isBaseValid && !retried.some(({ basis }) => basis?.record?.isForecast);
         return [
             'The apply of this merge would be refused, because it includes an unapplied change.',
-            `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
+            `${cause} Revert that commit${mayApply ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
         ];
     }
     if (awaitsReview) {
@@ -31641,6 +32808,11 @@ function describeRecordedState({ plan: { clusters } }) {
         return [
             'The apply of this merge is refused, but the repair may need its edit.',
             'Merge it only if it follows the advice below.',
+        ];
+    if (clusters.some(({ basis }) => basis?.record?.awaitsUpgrade))
+        return [
+            'The nodes do not run the k3s release that was merged last.',
+            `Unless its apply is about to start, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('apply')}. Then re-run this check.`,
         ];
     const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
     if (waiting !== undefined) {
@@ -34228,6 +35400,9 @@ class HostFacts {
     get keepsExiting() {
         return this.service(this.host.role)?.isCrashLooping === true;
     }
+    get hasStaleMember() {
+        return this.current?.logsNoMembership === true && this.member === 'voter' && !this.isApiReady;
+    }
     get exitLine() {
         return this.#state.observed.exitLines?.get(this.name) ?? null;
     }
@@ -36544,6 +37719,7 @@ function listGainedTaints(before, taints) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   JV: () => (/* binding */ findEarlierAttempt),
 /* harmony export */   LH: () => (/* binding */ openDeadline),
 /* harmony export */   Lb: () => (/* binding */ nodeBeforeRestart),
 /* harmony export */   OG: () => (/* binding */ stateBeforeRestart),
@@ -36580,6 +37756,15 @@ function hasActiveGuards(host) {
     const isInstalled = host.current?.hasGuards === true || host.current?.hasEarlierGuards === true;
     return isInstalled && host.service(host.host.role)?.guarded === true;
 }
+function findEarlierAttempt(facts, host) {
+    const { active, usesCommand } = currentMaintenance(facts) ?? {};
+    if (active?.host !== host.name)
+        return undefined;
+    const member = facts.members.memberOf(host.host)?.name;
+    if (usesCommand || !member || !active.member || member === active.member)
+        return active;
+    return { ...active, member, address: host.node?.address, taints: (0,_observed_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .listTaints */ .eI)(host.node) };
+}
 function stateBeforeRestart(facts, host) {
     const instance = host.service(host.host.role)?.instance ?? '';
     const found = {
@@ -36589,8 +37774,8 @@ function stateBeforeRestart(facts, host) {
         ...nodeBeforeRestart(host),
     };
     const newAttempt = { instance, deadline: null, failed: false, isLate: false, awaitsWorkloads: undefined };
-    const earlier = currentMaintenance(facts)?.active;
-    if (earlier?.host !== host.name)
+    const earlier = findEarlierAttempt(facts, host);
+    if (earlier === undefined)
         return { ...found, ...newAttempt };
     if (earlier.instance === instance)
         return { ...found, ...earlier, ...newAttempt };
@@ -36801,6 +37986,7 @@ function splitTaints(all) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   SB: () => (/* binding */ END_VOTE_ONLY),
+/* harmony export */   Vn: () => (/* binding */ swappedRole),
 /* harmony export */   X4: () => (/* binding */ describeSwap),
 /* harmony export */   ww: () => (/* binding */ THE_ROLE_CONTROLLER)
 /* harmony export */ });
@@ -36819,6 +38005,13 @@ function describeSwap(isStalled) {
         ? `The controller is not running, and finishes or undoes the swap once it runs again. To see why, run ${kubectl('describe', 'pod', '-l', `app.kubernetes.io/name=${name}`)}.`
         : `Let the controller finish or undo it. To see what it waits for, run ${kubectl('exec', `deployment/${name}`, '--', program, 'status')}.`;
     return `The cluster is locked, because ${THE_ROLE_CONTROLLER} has not finished a swap. ${next} If the swap cannot end, see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/reference/collection.md#give-up-a-swap')}.`;
+}
+function swappedRole({ host, entry, current, desiredRole, runningRole }) {
+    if (host.eligible !== true || current === null || runningRole === desiredRole)
+        return null;
+    const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
+    const wasAssignedByOthers = current.roleFile === runningRole && current.appliedRole !== runningRole;
+    return isUnedited && wasAssignedByOthers ? runningRole : null;
 }
 
 
@@ -36906,8 +38099,10 @@ function isDriftCheck({ mode }) {
 /* harmony export */ });
 /* harmony import */ var _lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32541);
 /* harmony import */ var _purge_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9775);
-/* harmony import */ var _upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
-/* harmony import */ var _upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35461);
+/* harmony import */ var _role_controller_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3086);
+/* harmony import */ var _upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32491);
+/* harmony import */ var _upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35461);
+
 
 
 
@@ -36929,11 +38124,16 @@ function recordState(facts, hasBlocker) {
         },
         wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
         hasAgentToken: (0,_purge_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAgentToken */ .Hv)(facts),
+        isSwapping: facts.state.observed.forecast?.isSwapping || undefined,
         nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host, hasBlocker(host))])),
     };
 }
 function recordNode(facts, host, hasBlocker) {
-    const marks = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) => applies ? mark : []);
+    const states = Object.entries(testMarks(facts, host, hasBlocker)).flatMap(([mark, applies]) => applies ? mark : []);
+    const failures = (facts.state.observed.forecast?.failedChecks ?? [])
+        .filter(({ hosts }) => hosts.length === 0 || hosts.includes(host.name))
+        .map(({ change, code }) => `${change}:${code}`);
+    const marks = [...states, ...new Set(failures)];
     const installed = host.current?.installedRelease;
     return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, installed, marks };
 }
@@ -36942,14 +38142,14 @@ function testMarks(facts, host, hasBlocker) {
     const isUnreachable = host.observation?.kind === 'unreachable' && !host.answersSsh;
     const { maintenance } = facts.members.record ?? {};
     const { deferred, unverified } = (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts);
-    const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isDown */ .Pj)(facts, host);
+    const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isDown */ .Pj)(facts, host);
     const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
     const awaitsInstallation = host.desiredRole === 'agent' && host.current !== null && !host.isProvisioned;
     return {
         named: maintenance?.host === name,
         pending: maintenance?.pending.includes(name),
         active: maintenance?.active?.host === name,
-        'awaits-workloads': (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host,
+        'awaits-workloads': (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findNodeAwaitingWorkloads */ .SL)(facts) === host,
         finished: maintenance?.finished.includes(name),
         cordoned: host.isCordonedByUs,
         'taken-out': host.isTakenOut,
@@ -36958,7 +38158,8 @@ function testMarks(facts, host, hasBlocker) {
         unreachable: isUnreachable,
         blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
         unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
-        backup: (0,_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .hasRecordedBackup */ .tq)(facts, host),
+        backup: (0,_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .hasRecordedBackup */ .tq)(facts, host),
+        swapped: facts.isAdopted && (0,_role_controller_js__WEBPACK_IMPORTED_MODULE_2__/* .swappedRole */ .Vn)(host) !== null,
     };
 }
 function listMarked(record, mark) {
@@ -37006,10 +38207,14 @@ function vpnOf({ members, state }, host) {
     const addresses = members.memberOf(host.host)?.addresses ?? [];
     return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(_core_fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__/* .isMeshAddress */ .eG) };
 }
-const pathContext = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoize */ .B)((facts) => ({
-    ...(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))),
-    upgradesOnApply: (0,_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .upgradesOnApply */ .$c)(facts),
-}));
+const pathContext = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_9__/* .memoize */ .B)((facts) => {
+    const version = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .oldestOf */ .TW)((0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_7__/* .serverVersions */ .H)(facts).values());
+    return {
+        ...(0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))),
+        upgradesOnApply: (0,_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .upgradesOnApply */ .$c)(facts),
+        start: version === '' ? undefined : { version, hasEtcd: !facts.members.isSqlite },
+    };
+});
 function findUpgradeFaults(facts, host) {
     const { nodeVersion, declaredVersion: target } = host;
     const faults = (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgradePath */ .Au)(nodeVersion, target, host.isMember, pathContext(facts));
@@ -37730,41 +38935,6 @@ function isCredentialName(name) {
 }
 function isSecretName(name) {
     return isCredentialName(name) || ENDS_IN_KEY_OR_AUTH.test(name);
-}
-
-
-/***/ }),
-
-/***/ 84957:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PC: () => (/* binding */ splitSentences),
-/* harmony export */   U9: () => (/* binding */ count),
-/* harmony export */   ZH: () => (/* binding */ capitalize),
-/* harmony export */   _T: () => (/* binding */ ENCLOSED),
-/* harmony export */   em: () => (/* binding */ sentence),
-/* harmony export */   qi: () => (/* binding */ firstSentence)
-/* harmony export */ });
-/* harmony import */ var _code_spans_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(50954);
-
-function count(number, noun) {
-    return `${number} ${noun}${number === 1 ? '' : 's'}`;
-}
-function sentence(text) {
-    return /[.?!]$/.test(text) ? text : `${text}.`;
-}
-function capitalize(text) {
-    return text.replace(/^./, (letter) => letter.toUpperCase());
-}
-const ENCLOSED = String.raw `${_code_spans_js__WEBPACK_IMPORTED_MODULE_0__/* .CODE_SPAN */ .$p}|"[^"]*"|\([^()]*\)`;
-const SENTENCE_END = new RegExp(String.raw `${ENCLOSED}|\b(?:e\.g|i\.e)\.|(?<mark>[.?!])\s+`, 'g');
-function splitSentences(text) {
-    const ends = [...text.matchAll(SENTENCE_END)].filter(({ groups }) => groups?.mark).map(({ index }) => index + 1);
-    return [0, ...ends].map((start, position) => text.slice(start, ends[position]).trim()).filter((each) => each !== '');
-}
-function firstSentence(text) {
-    return sentence(splitSentences(text)[0] ?? text);
 }
 
 
@@ -47424,7 +48594,10 @@ async function withClients(context, work) {
     const hosts = openHosts(context, waiting);
     const allowSleep = (0,command_properties/* changesHosts */.HL)(event.mode) && !settings.dryRun ? keepAwake() : null;
     try {
-        return await work(createAccess(context, hosts, waiting));
+        const access = createAccess(context, hosts, waiting);
+        const result = await work(access);
+        await io.completeRecord?.(access.clients());
+        return result;
     }
     finally {
         allowSleep?.();
@@ -49100,8 +50273,8 @@ var running_time = __webpack_require__(92432);
 var operations_advice = __webpack_require__(85881);
 // EXTERNAL MODULE: ./lib/core/diagnosis/advice/host-commands.js
 var host_commands = __webpack_require__(95485);
-// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 8 modules
-var conditions = __webpack_require__(43578);
+// EXTERNAL MODULE: ./lib/core/diagnosis/conditions.js + 7 modules
+var conditions = __webpack_require__(60572);
 // EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
 var finding = __webpack_require__(38668);
 // EXTERNAL MODULE: ./lib/core/diagnosis/host/access.js
@@ -49440,8 +50613,8 @@ function refuseRemainingSteps(steps) {
     return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }
 
-// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 17 modules
-var run_checks = __webpack_require__(52805);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/run-checks.js + 5 modules
+var run_checks = __webpack_require__(58768);
 // EXTERNAL MODULE: ./lib/core/operations/step-result.js
 var step_result = __webpack_require__(36638);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/run-lock.js
@@ -52207,6 +53380,8 @@ var stale_commit = __webpack_require__(2031);
 var plan_inputs = __webpack_require__(52394);
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/possible-restarts.js
 var possible_restarts = __webpack_require__(81042);
+// EXTERNAL MODULE: ./lib/core/preflight/forecast.js
+var preflight_forecast = __webpack_require__(43974);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(51549);
 // EXTERNAL MODULE: ./lib/engine/reconcile/lost-hosts/replacements.js
@@ -52215,7 +53390,15 @@ var replacements = __webpack_require__(41397);
 var damage = __webpack_require__(47869);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/exit-lines.js
 var exit_lines = __webpack_require__(85330);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/forecast.js
+var forecast = __webpack_require__(96176);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/drift/check-drift.js
+
+
+
+
+
+
 
 
 
@@ -52252,13 +53435,34 @@ async function checkDrift(first, history, clients) {
     const badRelease = (0,bad_release/* badReleaseNotes */.qL)(factsAtHead, await (0,damage/* readDamage */.S)(factsAtHead, clients));
     if (badRelease.length > 0)
         plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
-    const apply = dependsOnNextApply(facts, intent, editedHosts) ? await assessNextApply(first, history, clients) : null;
-    const { state } = apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply);
+    const isUpgradeWaiting = badRelease.length === 0 && (0,after_apply/* isUpgradeDue */.nc)(factsAtHead);
+    const isWaiting = isUpgradeWaiting || dependsOnNextApply(facts, intent, editedHosts);
+    const apply = isWaiting ? await assessNextApply(first, history, clients) : null;
+    let state = await (0,forecast/* withForecast */.K)((apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply)).state, clients);
+    if (state.observed.forecast !== undefined)
+        clients.onObserved?.(state);
+    if (apply !== null && badRelease.length === 0)
+        state = withFailuresOf(await (0,run_checks/* planApplyWithPreflight */.Pb)(apply, clients), state);
+    plan = { ...plan, notes: (0,drift/* withBlockedRestarts */.lR)(new state_facts/* Facts */.A(state), plan.notes) };
     const next = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
     const situation = next?.situation ?? null;
     if (situation !== null)
         plan = { ...plan, ...(0,drift/* withSituation */.NB)(plan, situation), situation };
     return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan), mayRestart: (0,possible_restarts/* listPossibleRestarts */.O)(state, next?.simulated) };
+}
+function withFailuresOf(plan, state) {
+    const { forecast } = state.observed;
+    if (forecast === undefined)
+        return state;
+    const failuresOf = (change, { results } = check/* NOT_RUN */.OG) => results
+        .filter(({ effect, status, code }) => effect === 'blocks' && status === 'failure' && code !== 'membership')
+        .map((result) => (0,preflight_forecast/* toFailedCheck */.Zf)(change, result));
+    const failedChecks = [
+        ...failuresOf('apply', (plan.parts?.apply ?? plan).preflight),
+        ...failuresOf('upgrade', plan.parts?.upgrade.preflight),
+        ...forecast.failedChecks.filter(({ change }) => change === 'restart' || change === 'upgrade'),
+    ];
+    return { ...state, observed: { ...state.observed, forecast: { ...forecast, failedChecks } } };
 }
 function planDifferences({ input, intent, observed }) {
     const plan = (0,make_plan/* makePlan */.Cs)(input, { ...intent, allowRollback: true }, observed);
@@ -52470,14 +53674,17 @@ async function assessBetweenApplies(context, access, clients, input) {
     const maySwap = input.desired.cluster.hosts.some(collection_override/* takesPartInController */.hU);
     if (!needsConfirming && !(maySwap && (await readLock(first))?.isSwap))
         return first;
-    return io.during(phase, () => confirmDrift(first, {
-        observe,
-        readLock,
-        sleep: clients.sleep,
-        signal: io.signal,
-        lockTimeoutSeconds: settings.lockTimeout,
-        onWait: (text) => io.wait?.(text, settings.lockTimeout),
-    }));
+    const { sleep, signal } = clients;
+    const onWait = (text) => io.wait?.(text, settings.lockTimeout);
+    const options = { observe, readLock, sleep, signal, onWait, lockTimeoutSeconds: settings.lockTimeout };
+    try {
+        return await io.during(phase, () => confirmDrift(first, options));
+    }
+    catch (error) {
+        if (maySwap)
+            await io.completeRecord?.(clients);
+        throw error;
+    }
 }
 
 // EXTERNAL MODULE: ./lib/core/fleet/diff/causes.js
@@ -52570,19 +53777,14 @@ async function explain(context) {
 
 
 
-
 async function plan(context) {
     if (!context.event.contactsHosts)
         return (0,plan_merge/* planMerge */.Y)(context);
     const report = await context.io.during('Checking the hosts', () => (0,clients/* withClients */.B)(context, async (access) => {
         const assessments = await access.assessAll();
-        return measureAndPlan(context, access, assessments, planObserved);
+        return measureAndPlan(context, access, assessments, run_checks/* planApplyWithPreflight */.Pb);
     }));
     return { ...report, merge: await (0,plan_merge/* readMerge */.h)(context) };
-}
-async function planObserved(assessment, clients) {
-    const apply = await (0,run_checks/* planWithPreflight */.PT)(assessment, clients);
-    return (0,join_plans/* joinPlans */.x)(apply, await (0,run_checks/* planUpgradeWithPreflight */.Dl)(assessment, apply, clients));
 }
 
 // EXTERNAL MODULE: ./lib/core/plan/inputs/former-hosts.js
@@ -53499,6 +54701,8 @@ var input_names = __webpack_require__(46348);
 var secret_inputs = __webpack_require__(38763);
 // EXTERNAL MODULE: ./lib/core/settings/settings.js + 1 modules
 var settings_settings = __webpack_require__(19633);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/forecast.js
+var forecast = __webpack_require__(96176);
 // EXTERNAL MODULE: ./lib/engine/commands/progress/progress.js + 1 modules
 var progress_progress = __webpack_require__(95175);
 // EXTERNAL MODULE: ./lib/engine/commands/progress/progress-log.js
@@ -53542,7 +54746,14 @@ async function checkSilently(clusterGroups, settings, event, io) {
     const head = settings.ref ?? (0,refs/* fleetBranchRef */.uI)(settings.branch);
     const { debug } = io.logger;
     const logger = { debug, info: debug, notice: debug, warning: debug, error: debug, group() { } };
-    const silent = { ...io, logger, during: (_text, work) => work(), wait() { }, progress() { } };
+    const silent = {
+        ...io,
+        completeRecord: undefined,
+        logger,
+        during: (_text, work) => work(),
+        wait() { },
+        progress() { },
+    };
     const base = { kind: 'record', before: null };
     const report = await (0,dispatch/* run */.e)(ofDriftCheck, { ...event, mode: 'drift', head, base }, silent);
     return report.cancelled ? null : report;
@@ -53568,6 +54779,7 @@ var io = __webpack_require__(84078);
 
 
 
+
 async function invoke(frontEnd) {
     const { readInput, onSecretFiles = () => { }, onCheckRun, operator, finish, terminal } = frontEnd;
     for (const secret of (0,secret_inputs/* listSecretInputs */.Q)(readInput))
@@ -53575,6 +54787,7 @@ async function invoke(frontEnd) {
     const logger = (0,github_logger/* processLogger */.k0)();
     const signal = handleInterrupts(logger);
     let workflow = null;
+    const states = new Map();
     const github = process.env.GITHUB_EVENT_NAME ? await Promise.all(/* import() */[__webpack_require__.e(119), __webpack_require__.e(239), __webpack_require__.e(356)]).then(__webpack_require__.bind(__webpack_require__, 52356)) : null;
     const payload = github?.readPayload() ?? {};
     const pullRequest = payload.pull_request?.number;
@@ -53602,7 +54815,6 @@ async function invoke(frontEnd) {
         }
         const progress = new progress_progress/* Progress */.k(terminal?.progress ?? (0,progress_log/* createStepLog */.d)(logger, process.stderr.columns), settings);
         const recordsState = checkRun !== null && event.contactsHosts && event.isOwnRepository && pullRequest === undefined;
-        const states = new Map();
         const io = {
             ...operator,
             env: process.env,
@@ -53613,6 +54825,7 @@ async function invoke(frontEnd) {
             ...(workflow !== null &&
                 event.isOwnRepository && { findReview: workflow.findReview, listEarlierRuns: workflow.listEarlierRuns }),
             onObserved: recordsState ? (state) => void states.set(state.desired.cluster.name, state) : undefined,
+            completeRecord: (clients) => addForecasts(states, clients),
             onSecretFiles,
             during: (...args) => progress.during(...args),
             wait: (...args) => progress.wait(...args),
@@ -53634,10 +54847,21 @@ async function invoke(frontEnd) {
     catch (error) {
         logger.group(null);
         const failure = describeError(error, logger);
-        await (0,publish/* publishFailure */.yX)(failure, destinations());
+        const swapping = [...states.values()].filter(({ observed }) => observed.forecast?.isSwapping);
+        const stateRecords = swapping.length > 0 ? (0,state_record/* formatStateRecords */.Xo)(swapping) : undefined;
+        await (0,publish/* publishFailure */.yX)(failure, { ...destinations(), stateRecords });
         if (!signal.aborted)
             await workflow?.commentFailure(failure);
         return 1;
+    }
+}
+async function addForecasts(states, clients) {
+    for (const [name, state] of states) {
+        if (state.observed.forecast !== undefined || clients.signal.aborted)
+            continue;
+        const isManual = process.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
+        const intent = isManual ? { ...state.intent, ignorePreflight: [] } : state.intent;
+        states.set(name, await (0,forecast/* withForecast */.K)({ ...state, intent }, clients));
     }
 }
 function handleInterrupts(logger) {
@@ -53702,6 +54926,8 @@ var apply_and_upgrade = __webpack_require__(90727);
 var plan_inputs = __webpack_require__(52394);
 // EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
 var k3s_version = __webpack_require__(3126);
+// EXTERNAL MODULE: ./lib/core/fleet/upgrade/upgrade-path.js
+var upgrade_path = __webpack_require__(97711);
 // EXTERNAL MODULE: ./lib/core/preflight/check.js
 var check = __webpack_require__(7063);
 // EXTERNAL MODULE: ./lib/core/state/observed/last-applied-record.js
@@ -53717,8 +54943,10 @@ var lists = __webpack_require__(35498);
 
 
 
+
 function findBasis(merge, own, intent, history) {
-    const { isOutdated = false, isAtWork = false, isBaseValid, offBranch } = history;
+    const { isOutdated = false, atWork, isBaseValid, sameInventory, offBranch } = history;
+    const isAtWork = atWork !== undefined;
     const { recorded, ...edit } = own.input;
     const { cluster, impact, parts, refusals, preflight } = merge.plan;
     const planned = new Set([...impact.restarted, ...impact.started]);
@@ -53732,7 +54960,12 @@ function findBasis(merge, own, intent, history) {
     if (recorded === undefined)
         return { mayRestart, isAtWork };
     const isUnrelated = edit.changes.length === 0 && (edit.desired.cluster.versionChanges ?? []).length === 0;
-    const isRefused = refusals.length > 0 && own.plan.refusals.length > 0 && (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length === 0;
+    const isForecast = preflight.results.some(({ isRecorded, effect }) => isRecorded && effect === 'blocks') ||
+        refusals.some(({ code }) => code === 'swapped');
+    const isRefused = isForecast ||
+        (refusals.length > 0 && own.plan.refusals.length > 0 && (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(edit, intent).refusals.length === 0);
+    const mayEndCause = isForecast ? sameInventory : !(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded);
+    const failsPath = preflight.results.some(({ code, effect }) => code === 'upgrade-path' && effect === 'blocks');
     const awaited = refusals.length === 0 ? listAwaitedHosts(merge.input, intent) : [];
     const unreachable = (0,state_record/* listMarked */.X)(recorded, 'unreachable');
     const record = {
@@ -53741,13 +54974,23 @@ function findBasis(merge, own, intent, history) {
         awaitsRemoval: recorded.awaitsRemoval === true,
         isCatchingUp: isUnrelated && (parts?.upgrade.impact.restarted.length ?? 0) > 0,
         isRefused,
+        isForecast,
+        awaitsUpgrade: isRefused && !isForecast && !isUnrelated && failsPath && isBehindBase(edit, recorded),
         offBranch,
         awaited,
         areUnreachable: awaited.every((name) => unreachable.includes(name)),
         lacksPrerequisite: awaited.length > 0 || (offBranch !== undefined && offBranch.isInMerge !== 'yes'),
-        mayBeRepair: !isBaseValid || offBranch?.isInMerge === 'yes' || (!(0,check/* isBlocked */.lT)(preflight) && mayBeRepair(edit, recorded)),
+        mayBeRepair: !isBaseValid || offBranch?.isInMerge === 'yes' || mayEndCause,
     };
     return { mayRestart, isAtWork, record };
+}
+function isBehindBase({ desired }, { nodes, halted }) {
+    return desired.hosts.some(({ host, before }) => {
+        const merged = before?.k3sVersion?.text ?? '';
+        const running = nodes.get(host.name)?.release ?? '';
+        const faults = (0,upgrade_path/* checkUpgradePath */.Au)(running, merged, desired.cluster.datastore === 'etcd');
+        return host.role === 'server' && (0,k3s_version/* isOlderThan */.UM)(running, merged) && faults.length === 0 && !(0,last_applied_record/* isAmong */.FB)(merged, halted);
+    });
 }
 function listFaultyHosts(record) {
     return [...(0,state_record/* listMarked */.X)(record, 'unreachable'), ...(0,state_record/* listMarked */.X)(record, 'blocked')];
@@ -53770,12 +55013,14 @@ function mayBeRepair({ desired, changes }, record) {
     if (repairsHost || (keepsRolesAndVersions && (0,state_record/* listMarked */.X)(record, 'blocked').length > 0))
         return true;
     const runs = (version) => [...record.nodes.values()].some(({ release }) => (0,last_applied_record/* isAmong */.FB)(version, release));
+    const hasEtcd = desired.cluster.datastore === 'etcd';
     return versionChanges.some(({ from, to }) => {
         if (from === null || to === null)
             return false;
-        if ((0,k3s_version/* isOlderThan */.UM)(to, from))
-            return runs(to) || !(0,last_applied_record/* isAmong */.FB)(to, record.halted);
-        return runs(to);
+        if (!(0,k3s_version/* isOlderThan */.UM)(to, from))
+            return runs(to);
+        const isFinal = record.maintenance === undefined && stoppedAt.length === 0 && !(0,upgrade_path/* mayGoBackInPlace */.rc)(from, to, hasEtcd);
+        return !isFinal && (runs(to) || !(0,last_applied_record/* isAmong */.FB)(to, record.halted));
     });
 }
 
@@ -53800,6 +55045,8 @@ var command_properties = __webpack_require__(79785);
 
 
 
+
+
 const MAX_COMMITS = 300;
 const MAX_COMMITS_WITHOUT_CHECK = 50;
 const MAX_COMMITS_READ = 30;
@@ -53812,7 +55059,8 @@ async function findLastApplies(context, desired, tip) {
     const found = await searchRuns(context, io.listEarlierRuns, desired, commits.slice(0, MAX_COMMITS));
     if (found === null)
         return { ...NO_APPLIES, isUnknown: true };
-    const { runsOf, recorded, green } = found;
+    const { runsOf, green } = found;
+    const recorded = found.recorded && (await readRecord(found.recorded, desired, context, tip));
     const known = green ?? recorded?.applied;
     if (known && (await repository.isAncestor(known, tip)) !== 'yes') {
         const isInMerge = await repository.isAncestor(known, fleets.head.commit);
@@ -53822,18 +55070,35 @@ async function findLastApplies(context, desired, tip) {
     const unfinished = later.filter((commit) => (0,earlier_runs/* inferOutcome */.NS)(runsOf.get(commit) ?? []) === 'unfinished' || recorded?.begun.includes(commit));
     const stopped = unfinished.filter((commit) => runsOf.get(commit)?.some(({ isStopped }) => isStopped));
     const oldest = unfinished.at(-1);
-    const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
+    const applied = known ?? (oldest ? commits[commits.indexOf(oldest) + 1] : await findBeforeBump(fleets, desired, commits)) ?? null;
     const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
     const unrecorded = listUnrecordedRuns([...runsOf.values()].flat(), recorded);
-    const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
+    const isAtWork = (run) => run.conclusion === null && unrecorded.includes(run);
+    const atWork = [...runsOf].find(([, runs]) => runs.some(isAtWork))?.[0];
     const isOutdated = recorded !== undefined && unrecorded.length > 0;
-    return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
+    return { applied, isBehind, unfinished, stopped, recorded, isOutdated, atWork };
+}
+async function findBeforeBump(fleets, { cluster, base }, [, previous]) {
+    if (!previous || !base?.settings?.upgradesOnApply || !cluster.versionChanges?.length)
+        return undefined;
+    const earlier = (0,plan_inputs/* findClusterAtBase */.KC)((await fleets.at(previous)).fleet, cluster, fleets.head);
+    const versionIn = (each) => each?.hosts[0]?.k3sVersion?.text ?? '';
+    return earlier?.isEnabled && (0,k3s_version/* isOlderThan */.UM)(versionIn(earlier), versionIn(base)) ? previous : undefined;
 }
 function listUnrecordedRuns(runs, recorded) {
     return runs.filter(({ mode, records, conclusion, time }) => {
         const contactsHosts = (0,command_properties/* changesHosts */.HL)(mode) || records !== null;
         return contactsHosts && conclusion !== 'success' && time > (recorded?.takenAt ?? 0);
     });
+}
+async function readRecord(stored, { cluster, hosts }, { fleets, repository }, tip) {
+    const { applied, takenAt } = stored;
+    const isBehind = applied !== null &&
+        (await repository.isAncestor(applied, tip)) === 'yes' &&
+        (await fleets.changedFilesAt(applied, tip)).length > 0;
+    const earlier = isBehind ? (0,plan_inputs/* findClusterAtBase */.KC)((await fleets.at(applied)).fleet, cluster, fleets.head) : null;
+    const names = (0,lists/* namesOf */.eZ)([...hosts.map(({ host }) => host), ...(earlier?.hosts ?? [])]);
+    return { ...(0,github_state_record/* withHostNames */.ty)(stored, names), takenAt, readAt: Date.now() };
 }
 async function searchRuns(context, listEarlierRuns, desired, commits) {
     const { fleets, repository } = context;
@@ -53873,13 +55138,11 @@ async function searchRuns(context, listEarlierRuns, desired, commits) {
     }
     return search;
 }
-function findNewestRecord(runs, { cluster, base, hosts }, newest) {
+function findNewestRecord(runs, { cluster, base }, newest) {
     for (const { records, time } of runs.toSorted((a, b) => b.time - a.time)) {
         const stored = records?.find((each) => (0,github_state_record/* isRecordOf */.vJ)(each, [cluster.name, base?.name ?? cluster.name]));
-        if (stored === undefined || time <= (newest?.takenAt ?? 0))
-            continue;
-        const names = hosts.map(({ host }) => host.name);
-        return { ...(0,github_state_record/* withHostNames */.ty)(stored, names), takenAt: time, readAt: Date.now() };
+        if (stored !== undefined && time > (newest?.takenAt ?? 0))
+            return { ...stored, takenAt: time };
     }
     return newest;
 }
@@ -53975,9 +55238,15 @@ async function planSinceApplied(context, base) {
     for (const { desired } of context.inputs)
         history.push(await findLastApplies(context, desired, base));
     const merge = await planFromHistory(context, base, history);
-    if (!history.some(({ isAtWork }) => isAtWork) || merge.plans.every(({ refusals }) => refusals.length === 0))
+    if (!history.some(({ atWork }) => atWork) || merge.plans.every(({ refusals }) => refusals.length === 0))
         return merge;
-    return planFromHistory(context, base, history.map(() => ({ ...NO_APPLIES, isOutdated: true, isAtWork: true })));
+    const afterRun = [];
+    for (const last of history) {
+        const applied = last.atWork ?? base;
+        const isBehind = (await context.fleets.changedFilesAt(applied, base)).length > 0;
+        afterRun.push({ ...NO_APPLIES, applied, isBehind, isOutdated: true, atWork: applied });
+    }
+    return planFromHistory(context, base, afterRun);
 }
 async function planFromHistory(context, base, history) {
     const baseOf = (last) => (last?.offBranch?.isInMerge === 'yes' ? last.offBranch.commit : base);
@@ -53988,7 +55257,8 @@ async function planFromHistory(context, base, history) {
         const other = sinceApplied[index];
         const merge = other?.plan.base && !other.plan.preview ? other : edit;
         const isBaseValid = edit.plan.base === baseOf(history[index]);
-        return { ...merge.plan, basis: findBasis(merge, edit, context.intent, { ...history[index], isBaseValid }) };
+        const branch = { ...history[index], isBaseValid, sameInventory: context.fleets.sameInventory };
+        return { ...merge.plan, basis: findBasis(merge, edit, context.intent, branch) };
     });
     if (history.some(({ isUnknown }) => isUnknown))
         return { plans, unapplied: 'unknown' };
@@ -54312,6 +55582,7 @@ function status(context, onAssessed) {
         const observedAt = new Date(clients.clock()).toISOString();
         const clusters = [];
         const mayRestart = new Map();
+        const failedChecks = [];
         for (const input of inputs) {
             const assess = async (probingClients) => {
                 const assessment = await access.assess(input, probingClients);
@@ -54323,6 +55594,7 @@ function status(context, onAssessed) {
             const health = await io.during(phase, () => unlessCancelled(reading, io.signal));
             clusters.push(health.status);
             mayRestart.set(health.status.name, health.mayRestart);
+            failedChecks.push(...health.failedChecks);
         }
         const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
         const { inventory, commit: head } = fleets.head;
@@ -54330,6 +55602,7 @@ function status(context, onAssessed) {
             ...(0,_invocation_context_js__WEBPACK_IMPORTED_MODULE_3__/* .createReport */ .LU)(context, []),
             isFinished: true,
             mayRestart,
+            failedChecks,
             status: { version: 1, healthy, observedAt, inventory, head, clusters },
         };
     });
@@ -55187,7 +56460,7 @@ async function findReplacements(assessment, clients, latest) {
     const hasDeadServer = (0,_core_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .listServersToReplace */ .Yy)(facts).some((host) => !host.isTakenOut);
     if (!hasDeadServer || (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .listServersLeftDown */ .AW)(facts).length > 0 || input.desired.cluster.isEnabled !== true)
         return assessment;
-    const candidates = await (0,_status_candidates_js__WEBPACK_IMPORTED_MODULE_5__/* .checkCandidates */ .D)(facts, (0,_status_shared_queries_js__WEBPACK_IMPORTED_MODULE_6__/* .withSharedQueries */ .E)(clients, facts));
+    const candidates = await (0,_status_candidates_js__WEBPACK_IMPORTED_MODULE_5__/* .checkCandidates */ .D)(facts, (0,_status_shared_queries_js__WEBPACK_IMPORTED_MODULE_6__/* .withSharedQueries */ .EF)(clients, facts));
     return { ...assessment, observed: { ...observed, replacements: (0,_core_status_lost_hosts_replacements_js__WEBPACK_IMPORTED_MODULE_4__/* .chooseReplacements */ .B)(facts, candidates, latest) } };
 }
 
@@ -55215,10 +56488,13 @@ async function readDamage(facts, { cluster }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   K: () => (/* binding */ withMembershipLogs),
 /* harmony export */   q: () => (/* binding */ readExitLines)
 /* harmony export */ });
 /* harmony import */ var _adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31823);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
 /* harmony import */ var _clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25417);
+
 
 
 async function readExitLines({ hosts }, clients) {
@@ -55228,6 +56504,24 @@ async function readExitLines({ hosts }, clients) {
         return [each.name, (0,_adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__/* .findLikeliestLine */ .O4)(lines)];
     });
     return new Map(entries);
+}
+async function withMembershipLogs(contacted, { hosts, servers }, clients) {
+    const answers = ({ name }) => servers.get(name)?.identity.kind === 'known';
+    if (!contacted.some(answers))
+        return hosts;
+    const inspected = new Map(hosts);
+    await (0,_clients_js__WEBPACK_IMPORTED_MODULE_1__/* .hostLimit */ .e)(clients).map(contacted, async (host) => {
+        const own = hosts.get(host.name);
+        if (host.role !== 'server' || answers(host) || own?.kind !== 'reached')
+            return;
+        const server = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(own.services, null)?.server;
+        if (server?.state !== 'running' && server?.state !== 'starting')
+            return;
+        const lines = await clients.hosts.log(host, server.name);
+        if (lines.some((line) => _adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_MEMBERSHIP */ .VH.test(line)))
+            inspected.set(host.name, { ...own, logsNoMembership: true });
+    });
+    return inspected;
 }
 
 
@@ -55441,6 +56735,8 @@ async function withInstalledReleases({ cluster }, observed, clients) {
     return inspected;
 }
 
+// EXTERNAL MODULE: ./lib/engine/reconcile/observe/exit-lines.js
+var exit_lines = __webpack_require__(85330);
 // EXTERNAL MODULE: ./lib/core/state/node-names/evidence.js + 1 modules
 var evidence = __webpack_require__(20745);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/observe/node-passwords.js
@@ -55573,6 +56869,7 @@ var only_members = __webpack_require__(24256);
 
 
 
+
 const PROPAGATION_MILLISECONDS = 3000;
 function observe(desired, clients, history = { done: [] }, reusedHosts = new Map(), earlier) {
     return (0,running_time/* readAwake */.Wo)(clients, (isRepeat) => isRepeat
@@ -55604,7 +56901,8 @@ async function observeOnce(desired, clients, history, reusedHosts, earlier) {
     servers = new Map([...servers].filter(([, { sshError }]) => sshError === undefined));
     servers = await withEtcdLeaders(serving, servers, clients.hosts);
     const withMembers = await (0,only_members/* detectOnlyMembers */.d)(contacted, { hosts, servers }, clients.hosts);
-    const inspectedHosts = await withInstalledReleases(desired, withMembers, clients);
+    const withLogs = await (0,exit_lines/* withMembershipLogs */.K)(contacted, { hosts: withMembers, servers }, clients);
+    const inspectedHosts = await withInstalledReleases(desired, withLogs, clients);
     const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
     const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints, certificateNames };
     return (0,join_urls_endpoints/* withJoinUrlProbes */.po)(desired, observed, clients);
@@ -55697,13 +56995,71 @@ function needsInspection({ isOnlyMember, joinUrl, services }) {
 
 /***/ }),
 
-/***/ 52805:
+/***/ 96176:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   K: () => (/* binding */ withForecast)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(85019);
+/* harmony import */ var _core_preflight_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(92509);
+/* harmony import */ var _core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43974);
+/* harmony import */ var _core_preflight_volumes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65072);
+/* harmony import */ var _core_state_facts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(82032);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
+/* harmony import */ var _status_shared_queries_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65578);
+/* harmony import */ var _volumes_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(91302);
+
+
+
+
+
+
+
+
+async function withForecast(state, clients) {
+    const facts = new _core_state_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .Facts */ .A(state);
+    const { isApiUp, apiServers } = facts.members;
+    if (!isApiUp || !state.desired.cluster.valid)
+        return state;
+    const { cluster } = (0,_status_shared_queries_js__WEBPACK_IMPORTED_MODULE_5__/* .withSharedQueries */ .EF)(clients, facts);
+    const [workloads, { upgrades }, lock] = await Promise.all([
+        cluster.observeWorkloads(apiServers),
+        cluster.probe(apiServers),
+        apiServers.some(_core_fleet_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_0__/* .takesPartInController */ .hU) ? cluster.lockState(apiServers) : null,
+    ]);
+    const failedChecks = [
+        ...(await forecastStorage(facts, workloads, (0,_status_shared_queries_js__WEBPACK_IMPORTED_MODULE_5__/* .withBriefMeasuring */ .eZ)(clients))),
+        ...(0,_core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_2__/* .forecastPods */ .Eh)(facts, workloads, clients.clock()),
+        ...(0,_core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_2__/* .selectLasting */ .lJ)(facts, 'upgrade', (0,_core_preflight_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .checkPlansForK3s */ .TQ)((0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(upgrades, []), true)),
+    ];
+    const forecast = { failedChecks, isSwapping: lock?.kind === 'known' && lock.value.isSwap };
+    return { ...state, observed: { ...state.observed, forecast } };
+}
+async function forecastStorage(facts, workloads, clients) {
+    const changes = facts.hosts.flatMap((host) => {
+        const role = host.current?.storage?.holder;
+        return role && host.isInService && (0,_core_preflight_volumes_js__WEBPACK_IMPORTED_MODULE_3__/* .listPathUses */ .KV)(workloads, host).length > 0 ? { host, role, isRestart: true } : [];
+    });
+    const restarts = (0,_core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_2__/* .selectLasting */ .lJ)(facts, 'restart', await (0,_volumes_js__WEBPACK_IMPORTED_MODULE_6__/* .checkStorage */ .s)(changes, workloads, clients));
+    const ofRoles = ['server', 'agent'].map(async (role) => {
+        const moves = changes.filter((each) => each.role !== role).map(({ host }) => ({ host, role, isRestart: false }));
+        return (0,_core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_2__/* .selectLasting */ .lJ)(facts, role === 'server' ? 'promotion' : 'demotion', await (0,_volumes_js__WEBPACK_IMPORTED_MODULE_6__/* .checkStorage */ .s)(moves, workloads, clients));
+    });
+    return [...restarts, ...(await Promise.all(ofRoles)).flat()];
+}
+
+
+/***/ }),
+
+/***/ 58768:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   P3: () => (/* binding */ isFullyBlocked),
+  Pb: () => (/* binding */ planApplyWithPreflight),
   Dl: () => (/* binding */ planUpgradeWithPreflight),
   PT: () => (/* binding */ planWithPreflight),
   tF: () => (/* binding */ recheckLosses),
@@ -55713,6 +57069,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/core/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(90727);
+// EXTERNAL MODULE: ./lib/core/plan/outline/join-plans.js
+var join_plans = __webpack_require__(60813);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js
 var plan_plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
@@ -55729,704 +57087,8 @@ var preflight_cluster = __webpack_require__(92509);
 var evaluate = __webpack_require__(98952);
 // EXTERNAL MODULE: ./lib/core/preflight/hosts.js
 var hosts = __webpack_require__(99296);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
-// EXTERNAL MODULE: ./lib/core/state/observed/known.js
-var known = __webpack_require__(19209);
-// EXTERNAL MODULE: ./lib/core/state/pods/advice.js
-var advice = __webpack_require__(28076);
-// EXTERNAL MODULE: ./lib/core/state/pods/fate.js
-var fate = __webpack_require__(64966);
-// EXTERNAL MODULE: ./lib/core/state/pods/unschedulable.js
-var unschedulable = __webpack_require__(58581);
-// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
-var pods_workloads = __webpack_require__(71623);
-// EXTERNAL MODULE: ./lib/core/text/time.js
-var time = __webpack_require__(82850);
-// EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
-var scheduling = __webpack_require__(38846);
-// EXTERNAL MODULE: ./lib/core/text/lists.js
-var lists = __webpack_require__(35498);
-// EXTERNAL MODULE: ./lib/core/text/sentences.js
-var sentences = __webpack_require__(84957);
-// EXTERNAL MODULE: ./lib/core/operations/step.js
-var step = __webpack_require__(79098);
-// EXTERNAL MODULE: ./lib/core/state/pods/dns.js
-var dns = __webpack_require__(58889);
-// EXTERNAL MODULE: ./lib/core/state/pods/node-changes.js
-var node_changes = __webpack_require__(39316);
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/disruption.js
-
-
-
-
-
-
-
-const ENDS_ALL_PODS = { waits: false, pods: 'must-leave', overrides: step/* DRAIN_CHECKS */.rm };
-function buildDisruptions(workloads, targets, changes, waits, now) {
-    const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(workloads.runners.kind === 'known' ? workloads.runners.value : []);
-    const clusterPods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
-    const controllerOf = ({ namespace, controller }) => `${namespace} ${controller?.kind} ${controller?.name}`;
-    const byController = Map.groupBy(clusterPods, controllerOf);
-    const replicasOf = (pod) => (pod.controller && byController.get(controllerOf(pod))) ?? [pod];
-    const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
-    const budgets = (0,known/* valueOr */.dd)(workloads.budgets, []);
-    const removedNodes = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
-    return targets.map((target) => {
-        const nodesAtDrain = (0,node_changes/* applyChanges */.YF)(nodes, changes.slice(0, target.earlierChanges ?? 0));
-        const remaining = nodesAtDrain.filter(({ name }) => name !== target.node && !removedNodes.includes(name));
-        const otherNodes = new scheduling/* Placement */.W(remaining, clusterPods, (0,known/* valueOr */.dd)(workloads.volumes, []));
-        const around = { budgets, otherNodes, isRunner, now };
-        const ownPods = clusterPods.filter((pod) => pod.node === target.node && (0,pods_workloads/* isEvictable */.ex)(pod) && !(0,pods_workloads/* isTerminating */.fy)(pod));
-        const runnerPods = ownPods.filter((pod) => waits && isRunner(pod));
-        const others = ownPods.filter((pod) => !runnerPods.includes(pod) && !(0,dns/* isReleased */.OZ)(pod));
-        const rules = target.isDrained ? { ...target, waits } : ENDS_ALL_PODS;
-        const fates = new Map(others.map((pod) => [pod, (0,fate/* decideFate */.fG)(pod, rules, around)]));
-        const evictedPods = others.filter((pod) => isExpectedToLeave(pod, fates.get(pod), budgets));
-        return { ...target, ...around, clusterPods, runnerPods, fates, evictedPods, replicasOf, workloads, removedNodes };
-    });
-}
-function isExpectedToLeave(pod, fate, budgets) {
-    return fate?.kind === 'evicted' && !(fate.ifBlocked === 'stays' && (0,scheduling/* isBlockedByBudget */.Pc)(pod, budgets));
-}
-function listPodsWith({ fates }, test) {
-    return [...fates].flatMap(([pod, fate]) => (test(fate) ? pod : []));
-}
-const staysBecause = (why) => (fate) => fate.kind === 'stays' && fate.why === why;
-const isLostBecause = (loss) => (fate) => fate.kind === 'evicted' && fate.loss === loss;
-function listRefused({ fates }, check) {
-    return [...fates].flatMap(([pod, fate]) => fate.kind === 'refused' && fate.check === check ? `${(0,pods_workloads/* keyOf */.TN)(pod)} (${fate.why})` : []);
-}
-function isEmptied({ isDrained, onlyCordons }) {
-    return isDrained && !onlyCordons;
-}
-
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/results.js
-
-function warnIfAny(summary, items, fix) {
-    return items.length === 0 ? [] : [{ status: 'warning', evidence: `${summary}: ${(0,pods_workloads/* listObjects */.L)(items)}.`, fix }];
-}
-function failIfAny(summary, items, fix) {
-    return warnIfAny(summary, items, fix).map((result) => ({ ...result, status: 'failure' }));
-}
-function refuseIfAny(summary, items, fix) {
-    return failIfAny(summary, items, fix).map((result) => ({ ...result, namesOverride: true }));
-}
-function passIfAny(summary, pods) {
-    return warnIfAny(summary, pods.map(pods_workloads/* keyOf */.TN), '').map((result) => ({ ...result, status: 'pass', fix: null }));
-}
-function reportStaying({ node, pods: effect }, pods) {
-    const stay = effect === 'restart' ? 'restart in place' : 'keep running';
-    return passIfAny(`Unless they have left by then, these pods ${stay} on ${node}`, pods);
-}
-function reportUnread(what, { why }, { isRequired = true } = {}) {
-    const status = isRequired ? 'unknown' : 'warning';
-    const fix = 'Check that the Kubernetes API responds, then retry.';
-    return [{ status, evidence: `Could not list ${what}: ${why}.`, fix, apiError: why }];
-}
-
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/budgets.js
-
-
-
-
-
-
-
-
-function checkBudgets(disruption) {
-    const { workloads, node, evictedPods } = disruption;
-    if (workloads.pods.kind === 'unknown')
-        return reportUnread('pods', workloads.pods, { isRequired: false });
-    if (workloads.budgets.kind === 'unknown')
-        return reportUnread('PodDisruptionBudgets', workloads.budgets, { isRequired: false });
-    const withFate = (ifBlocked) => listPodsWith(disruption, (fate) => fate.kind === 'evicted' && fate.ifBlocked === ifBlocked);
-    const overridden = findBlockedPods(disruption, withFate('deleted'));
-    const blocked = findBlockedPods(disruption, withFate('fails').filter((pod) => !(0,pods_workloads/* isInstanceManager */.Ng)(pod)));
-    const edits = (0,advice/* adviseOnBudgets */.y9)(blocked.forNow.filter((pod) => !(0,fate/* awaitsOperator */.Wn)(pod, disruption.budgets)), disruption);
-    return [
-        ...reportStaying(disruption, withFate('stays').filter((pod) => !evictedPods.includes(pod))),
-        ...warnIfAny(`These pods on ${node} are deleted if their budgets refuse for two minutes`, [...overridden.permanently.map(({ pod }) => pod), ...overridden.byDeadReplicas.keys(), ...overridden.forNow].map(pods_workloads/* keyOf */.TN), 'They get their grace period.'),
-        ...reportPermanentBlocks(disruption, blocked),
-        ...reportDeadReplicas(disruption, blocked),
-        ...warnIfAny(`PodDisruptionBudgets block the eviction of these pods from ${node}`, blocked.forNow.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)} allows no disruption)`), ['The drain waits for the budgets, and fails unless they allow it in time.', ...edits].join(' ')),
-    ];
-}
-function findBlockedPods(disruption, pods) {
-    const blocked = { permanently: [], byDeadReplicas: new Map(), forNow: [] };
-    for (const pod of pods) {
-        const [budget, ...others] = (0,scheduling/* findBudgets */.o$)(pod, disruption.budgets);
-        if (budget === undefined)
-            continue;
-        const isBlocked = (0,scheduling/* isBlockedByBudget */.Pc)(pod, disruption.budgets);
-        const cause = others.length > 0 ? 'overlap' : explainPermanentBlock(pod, budget, disruption);
-        const dead = listBlockingDeadReplicas(pod, budget, disruption);
-        const names = (0,advice/* describeBudgets */.c0)(pod, disruption.budgets);
-        if (isBlocked && budget.fault !== null)
-            blocked.permanently.push({ pod, cause: names });
-        else if (cause !== null)
-            blocked.permanently.push({ pod, cause: `${names} ${cause}` });
-        else if (dead.length > 0)
-            blocked.byDeadReplicas.set(pod, dead);
-        else if (isBlocked)
-            blocked.forNow.push(pod);
-    }
-    return blocked;
-}
-function reportPermanentBlocks(disruption, { permanently }) {
-    const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
-    const pods = permanently.map(({ pod }) => pod);
-    return refuseIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${disruption.node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => (0,pods_workloads/* keyOf */.TN)(pod)))} (${cause})`), [...(0,advice/* adviseOnBudgets */.y9)(pods, disruption), (0,advice/* offerBudgetOverride */.mo)()].join(' '));
-}
-function reportDeadReplicas(disruption, { byDeadReplicas }) {
-    const deadNodes = [...new Set([...byDeadReplicas.values()].flat().map((pod) => pod.node))];
-    const names = (0,lists/* listNames */.Zv)(deadNodes);
-    const are = deadNodes.length === 1 ? 'is' : 'are';
-    return refuseIfAny(`Replicas on ${names}, which ${are} down, use up the PodDisruptionBudgets of these pods on ${disruption.node}`, [...byDeadReplicas.keys()].map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)})`), `Bring ${names} back, choose a node without such a replica, or relax the budget until the change is done. ${(0,advice/* offerBudgetOverride */.mo)()}`);
-}
-function explainPermanentBlock(pod, budget, disruption) {
-    const { workloads, replicasOf, otherNodes } = disruption;
-    if (budget.isPause || ((0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.nodes.length === 0))
-        return null;
-    if (!pod.ready || workloads.nodes.kind === 'unknown')
-        return null;
-    const leaving = listReadyLeavingPods(budget, disruption);
-    if (leaving.length <= budget.disruptionsAllowed)
-        return null;
-    if (otherNodes.nodes.length === 0 && leaving.length > budget.slack)
-        return 'needs it, and there is no other node';
-    if (budget.slack <= 0 && isOnlyInstance(pod, budget, disruption))
-        return 'requires the only instance';
-    const coversAllReplicas = replicasOf(pod).every((each) => covers(budget, each) || each.phase === 'Pending');
-    if (budget.owner !== null || !(0,pods_workloads/* isReplica */.Pk)(pod) || !coversAllReplicas)
-        return null;
-    if (budget.slack <= 0)
-        return 'requires every replica';
-    const stuck = listStuckReplicas(pod, budget, disruption);
-    const [first] = stuck;
-    if (first === undefined || stuck.filter((each) => each !== pod).length < budget.slack)
-        return null;
-    const fit = stuck.length === 1 ? 'fits' : 'fit';
-    return `lets ${(0,sentences/* count */.U9)(budget.slack, 'pod')} be down, but ${stuck.length} ${fit} no other node: ${otherNodes.explain(first)}`;
-}
-function isOnlyInstance(pod, budget, { replicasOf, clusterPods }) {
-    const isStateful = pod.claims.length > 0 && pod.controller?.kind !== 'VirtualMachineInstance';
-    if (pod.controller !== null && !(0,pods_workloads/* isReplica */.Pk)(pod) && !isStateful)
-        return false;
-    return replicasOf(pod).length === 1 && clusterPods.every((each) => each === pod || !covers(budget, each));
-}
-function listStuckReplicas(pod, budget, disruption) {
-    const { node, replicasOf, otherNodes } = disruption;
-    const isHereOrUnscheduled = (each) => each.node === node || each.node === '';
-    const replicas = replicasOf(pod).filter(isHereOrUnscheduled);
-    const candidates = new Set([...listReadyLeavingPods(budget, disruption), ...replicas]);
-    return [...candidates].filter((each) => !otherNodes.admits(each));
-}
-function listBlockingDeadReplicas(pod, budget, disruption) {
-    const { clusterPods, otherNodes, deadNodes = [] } = disruption;
-    if (!pod.ready || budget.owner !== null || deadNodes.length === 0)
-        return [];
-    const staysDown = (each) => each.controller?.kind === 'StatefulSet' || ((0,pods_workloads/* isReplica */.Pk)(each) && !(0,pods_workloads/* isTerminating */.fy)(each) && !otherNodes.admits(each));
-    const dead = clusterPods.filter((each) => deadNodes.includes(each.node) && covers(budget, each) && staysDown(each));
-    const stuck = listStuckReplicas(pod, budget, disruption).filter((each) => each !== pod);
-    return dead.length + stuck.length >= budget.slack ? dead : [];
-}
-function listReadyLeavingPods(budget, { evictedPods }) {
-    return evictedPods.filter((pod) => covers(budget, pod) && pod.ready);
-}
-function covers(budget, pod) {
-    return (0,scheduling/* findBudgets */.o$)(pod, [budget]).length > 0;
-}
-
-// EXTERNAL MODULE: ./lib/core/operations/remedy.js
-var remedy = __webpack_require__(63412);
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/dns.js
-
-
-
-
-
-
-const ADD_REPLICA = `Run a second DNS pod first: "kubectl ${(0,dns/* scaleDnsArguments */.E1)(2).join(' ')}".`;
-const EFFECT = 'jobs on other nodes cannot resolve names';
-function checkDns(disruption, isFirstUpgraded) {
-    const { workloads, node, clusterPods, otherNodes, fates, pods } = disruption;
-    if (otherNodes.nodes.length === 0)
-        return [];
-    const ready = (0,dns/* readyDnsPods */.pt)(clusterPods, (0,known/* valueOr */.dd)(workloads.nodes, []));
-    const [kept] = ready.every((pod) => fates.get(pod)?.kind === 'stays') ? ready : [];
-    if (kept !== undefined && pods !== 'keep-running') {
-        const summary = `Cluster DNS stays on ${node}, so ${EFFECT} while that node is down`;
-        if (otherNodes.admits(kept))
-            return warnIfAny(summary, [(0,pods_workloads/* keyOf */.TN)(kept)], ADD_REPLICA);
-        const pod = `${(0,pods_workloads/* keyOf */.TN)(kept)} (${otherNodes.explain(kept)})`;
-        return warnIfAny(summary, [pod], 'Let another node run the DNS pod, or choose a time without jobs.');
-    }
-    const dnsPods = clusterPods.filter(dns/* isDnsPod */.Lu);
-    if (!isFirstUpgraded || dnsPods.length !== 1)
-        return [];
-    const summary = `If the new release changes CoreDNS, ${EFFECT} while k3s replaces the only DNS pod`;
-    return warnIfAny(summary, dnsPods.map(pods_workloads/* keyOf */.TN), ADD_REPLICA);
-}
-function checkDnsIsUp({ workloads }) {
-    const { pods, nodes } = workloads;
-    if (pods.kind === 'unknown' || nodes.kind === 'unknown')
-        return [];
-    if ((0,dns/* readyDnsPods */.pt)(pods.value, nodes.value).length > 0)
-        return [];
-    const evidence = 'Cluster DNS is down already, so no job can resolve a name.';
-    return [{ status: 'warning', evidence, fix: `${(0,sentences/* capitalize */.ZH)((0,remedy/* quoteCommands */.PH)(remedy/* STATUS */.XQ))} shows why.` }];
-}
-
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/end-state.js
-
-
-
-
-
-function findDisplaced(workloads, disruptions, changes) {
-    const endState = new EndState(workloads, disruptions, changes);
-    const pods = (0,unschedulable/* replaceablePods */.Jx)(workloads).flatMap((pod) => endState.placePod(pod) ?? []);
-    const scaleSets = (0,known/* valueOr */.dd)(workloads.scaleSets, []).flatMap((set) => endState.placeScaleSet(set) ?? []);
-    return [...pods, ...scaleSets];
-}
-class EndState {
-    #disruptions;
-    #currentNodes;
-    #finalNodes;
-    #lastingPods;
-    #before;
-    #after;
-    constructor(workloads, disruptions, changes) {
-        const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
-        const volumes = (0,known/* valueOr */.dd)(workloads.volumes, []);
-        this.#disruptions = new Map(disruptions.map((disruption) => [disruption.node, disruption]));
-        this.#currentNodes = nodes;
-        this.#lastingPods = (0,unschedulable/* lastingPods */.pb)(workloads);
-        const disrupted = nodes.filter(({ name }) => this.#disruptions.has(name));
-        this.#before = new scheduling/* Placement */.W(disrupted.map(scheduling/* asReadyAndUncordoned */.uF), this.#lastingPods, volumes);
-        const changed = (0,node_changes/* applyChanges */.YF)([...nodes, ...guessJoiningNodes(nodes, disrupted, changes)], changes);
-        this.#finalNodes = changed.filter(({ name }) => !this.#disruptions.get(name)?.isRemoved);
-        const preferred = this.#finalNodes.toSorted((a, b) => Number(this.#isInService(b)) - Number(this.#isInService(a)));
-        const stayingPods = this.#lastingPods.filter((pod) => !this.#losesNode(pod));
-        this.#after = new scheduling/* Placement */.W(preferred.map(scheduling/* asReadyAndUncordoned */.uF), stayingPods, volumes);
-    }
-    placePod(pod) {
-        const isScheduled = pod.node !== '';
-        if (isScheduled && !this.#losesNode(pod))
-            return null;
-        return this.#place(pod, isScheduled ? pod.node : this.#before.nodeFor(pod), pod);
-    }
-    placeScaleSet(scaleSet) {
-        return this.#place(scaleSet, this.#before.nodeFor(scaleSet), null);
-    }
-    #place(placeable, lostNode, pod) {
-        const disruption = this.#disruptions.get(lostNode ?? '');
-        if (disruption === undefined)
-            return null;
-        const displaced = (fate, cause) => {
-            return { placeable, node: disruption.node, fate, text: `${(0,unschedulable/* describePlaceable */.l$)(placeable)} (${cause})` };
-        };
-        const target = this.#after.nodeFor(placeable);
-        if (target === undefined)
-            return displaced(this.#judgeFate(placeable, disruption, pod), this.#after.explain(placeable));
-        if (pod !== null && this.#lastingPods.includes(pod))
-            this.#after.assign(pod, target);
-        const isTargetInService = this.#finalNodes.some((node) => node.name === target && this.#isInService(node));
-        return isTargetInService ? null : displaced('waiting', target);
-    }
-    #judgeFate(placeable, disruption, pod) {
-        if (!disruption.isRemoved)
-            return pod !== null && this.#keepsRunning(pod, disruption) ? 'unreplaceable' : 'unschedulable';
-        const isNodeDown = this.#currentNodes.some(({ name, ready }) => name === disruption.node && !ready);
-        return isNodeDown || this.#after.lacksVolumeOf(placeable) ? 'abandoned' : 'unschedulable';
-    }
-    #isInService({ name, ready, unschedulable }) {
-        const disruption = this.#disruptions.get(name);
-        return disruption === undefined ? ready && !unschedulable : !disruption.staysCordoned;
-    }
-    #losesNode(pod) {
-        if (!this.#disruptions.has(pod.node))
-            return false;
-        return !this.#finalNodes.some((node) => node.name === pod.node && !(0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(node)));
-    }
-    #keepsRunning(pod, disruption) {
-        const node = this.#finalNodes.find(({ name }) => name === pod.node);
-        const isEvicted = isEmptied(disruption) && disruption.fates.get(pod)?.kind !== 'stays';
-        if (node === undefined || isEvicted)
-            return false;
-        return (0,scheduling/* asReadyAndUncordoned */.uF)(node).taints.every((taint) => taint.effect !== 'NoExecute' || (0,scheduling/* tolerates */.GD)(pod.tolerations, taint));
-    }
-}
-function guessJoiningNodes(nodes, disrupted, changes) {
-    const names = new Set(changes.map(({ node }) => node).filter((name) => nodes.every((node) => node.name !== name)));
-    return [...names].flatMap((name) => disrupted.map((model) => {
-        const labels = { ...model.labels, 'kubernetes.io/hostname': name };
-        return { ...model, name, labels, taints: [], ready: false };
-    }));
-}
-
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/longhorn.js
-
-
-
-
-const MOVES = 'block-for-eviction-if-contains-last-replica';
-const STOPS = 'allow-if-replica-is-stopped';
-function checkLonghorn(disruption) {
-    const { workloads, node, pods, isDrained, isRemoved, otherNodes, evictedPods, deadNodes = [] } = disruption;
-    if (workloads.longhorn === undefined || pods === 'keep-running')
-        return [];
-    if (workloads.longhorn.kind === 'unknown')
-        return reportUnread("Longhorn's volumes", workloads.longhorn, { isRequired: isRemoved });
-    const { volumes, policy } = workloads.longhorn.value;
-    const others = (0,lists/* namesOf */.eZ)(otherNodes.nodes).filter((name) => !deadNodes.includes(name));
-    const canMove = ({ isPinned }) => isDrained && !isPinned && others.length > 0;
-    const movingClaims = evictedPods.flatMap((pod) => otherNodes.admits(pod) ? pod.claims.map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name })) : []);
-    const mayStop = ({ name, attachedTo }) => policy === 'always-allow' || (policy === STOPS && ['', node].includes(attachedTo) && !movingClaims.includes(name));
-    const getsCopy = (volume) => canMove(volume) && (volume.isRebuilding || policy.startsWith('block-for-eviction'));
-    const last = volumes
-        .filter(({ healthyOn }) => healthyOn.includes(node) && !healthyOn.some((name) => others.includes(name)))
-        .filter((volume) => !getsCopy(volume) && (isRemoved || !mayStop(volume)));
-    if (last.length === 0)
-        return isRemoved ? reportRemoval(disruption) : [];
-    const fixes = [];
-    if (last.some(canMove)) {
-        const byPolicy = volumes.some(({ isPinned }) => isPinned)
-            ? ''
-            : `, or set node-drain-policy to ${MOVES}, so that a drain moves the replica`;
-        fixes.push(`In Longhorn, give such a volume a replica on another node${byPolicy}.`);
-    }
-    if (!last.every(canMove)) {
-        const fix = isRemoved
-            ? 'move the data yourself, or delete the volume'
-            : `set its node-drain-policy to ${STOPS}, so that the volume stops with the node`;
-        fixes.push(`If Longhorn cannot move a replica, as that of a strict-local volume, ${fix}.`);
-    }
-    const isMandatory = isDrained && !last.every(mayStop);
-    fixes.push(isMandatory ? 'No override lifts this.' : `To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`);
-    const summary = `${node} has the only healthy replica of these Longhorn volumes`;
-    return refuseIfAny(summary, (0,lists/* namesOf */.eZ)(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
-}
-function reportRemoval({ node, clusterPods }) {
-    if (!clusterPods.some((pod) => pod.node === node && (0,pods_workloads/* isInstanceManager */.Ng)(pod)))
-        return [];
-    const evidence = `The Longhorn replicas on ${node} leave the cluster with it. Longhorn rebuilds each from another replica, if a node has room.`;
-    const fix = 'Keep the disk until Longhorn shows every volume as healthy, and then delete the node in Longhorn.';
-    return [{ status: 'warning', evidence, fix }];
-}
-
-// EXTERNAL MODULE: ./lib/core/state/role-change/taints.js
-var role_change_taints = __webpack_require__(56120);
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/placement.js
-
-
-
-
-
-
-
-
-function checkPlacement(disruption, displaced, changes) {
-    const { workloads, node, isRemoved, clusterPods } = disruption;
-    const isRequired = isRemoved || changes.some((change) => change.node === node);
-    if (workloads.pods.kind === 'unknown')
-        return reportUnread('pods', workloads.pods, { isRequired });
-    if (workloads.nodes.kind === 'unknown')
-        return reportUnread('Nodes', workloads.nodes, { isRequired });
-    if (workloads.volumes.kind === 'unknown' && clusterPods.some(({ claims }) => claims.length > 0))
-        return reportUnread('PersistentVolumes', workloads.volumes, { isRequired });
-    const results = [...reportEndState(disruption, displaced), ...checkUnusedClaims(disruption, changes)];
-    if (workloads.scaleSets.kind === 'unknown')
-        results.push(...reportUnread('runner scale sets', workloads.scaleSets, { isRequired }));
-    if (isEmptied(disruption) || isRemoved)
-        results.push(...checkDuringDrain(disruption, displaced));
-    return results;
-}
-function reportEndState({ node, isRemoved }, displaced) {
-    const withFate = (fate) => displaced.filter((each) => each.node === node && each.fate === fate).map(({ text }) => text);
-    const after = `After ${isRemoved ? 'the removal of' : 'the change of'} ${node}`;
-    return [
-        ...failIfAny(`${after}, these pods would stay Pending for good`, withFate('unschedulable'), unschedulable/* UNSCHEDULABLE_FIX */.gJ),
-        ...warnIfAny(`${after}, these pods stay Pending`, withFate('abandoned'), 'Delete them, or move them and their data.'),
-        ...warnIfAny(`${after}, no node can run a replacement of these pods`, withFate('unreplaceable'), unschedulable/* UNSCHEDULABLE_FIX */.gJ),
-        ...warnIfAny(`${after}, these pods depend on a node that is not in service`, withFate('waiting'), 'They stay Pending until that node is Ready and uncordoned.'),
-    ];
-}
-function checkUnusedClaims(disruption, changes) {
-    const { workloads, node, clusterPods } = disruption;
-    const addedTaints = changes.flatMap((change) => (change.node === node && 'add' in change ? change.add : []));
-    const taint = addedTaints.find((each) => (0,role_change_taints/* parseTaint */.kR)(each).effect !== 'PreferNoSchedule');
-    if (taint === undefined)
-        return [];
-    const usedClaims = new Set(clusterPods.flatMap((pod) => [...pod.claims, ...pod.ephemeralClaims].map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name }))));
-    const unusedClaims = (0,known/* valueOr */.dd)(workloads.volumes, []).flatMap(({ claim, nodeAffinity }) => {
-        if (claim === null || usedClaims.has((0,pods_workloads/* keyOf */.TN)(claim)))
-            return [];
-        const nodesWithAccess = (0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity ?? [], each));
-        const isOnlyHere = nodesWithAccess.length === 1 && nodesWithAccess[0]?.name === node;
-        return isOnlyHere ? (0,pods_workloads/* keyOf */.TN)(claim) : [];
-    });
-    return warnIfAny(`${node} gets the taint ${taint}, and has the volumes of these claims, which no pod uses now`, unusedClaims, 'Give their pods a toleration for that taint, or the pods will stay Pending.');
-}
-function checkDuringDrain(disruption, displaced) {
-    const { workloads, node, evictedPods, otherNodes } = disruption;
-    const hasFinalNode = (each) => displaced.every(({ placeable }) => placeable !== each);
-    const isAnyRunner = (pod) => disruption.isRunner(pod) || (0,pods_workloads/* hasRunnerOwner */.QP)(pod);
-    const pods = evictedPods.filter((pod) => pod.controller !== null && !isAnyRunner(pod) && hasFinalNode(pod));
-    const thisNode = (0,known/* valueOr */.dd)(workloads.nodes, []).find(({ name }) => name === node);
-    const fitsThisNode = (set) => thisNode !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(set, (0,scheduling/* asReadyAndUncordoned */.uF)(thisNode)) === null;
-    const scaleSets = (0,known/* valueOr */.dd)(workloads.scaleSets, []).filter((set) => fitsThisNode(set) && hasFinalNode(set));
-    const pending = [...pods, ...scaleSets].filter((each) => !otherNodes.admits(each) && !otherNodes.lacksVolumeOf(each));
-    const serving = pods.filter((pod) => pod.phase === 'Running' && !(0,pods_workloads/* isJobPod */.NH)(pod) && !(0,dns/* isDnsPod */.Lu)(pod));
-    const onlyReplicas = serving.filter((pod) => !(0,pods_workloads/* isLonghornPod */.P9)(pod) && otherNodes.admits(pod) && !hasReplicaElsewhere(pod, disruption));
-    return [
-        ...warnIfAny(`These pods on ${node} currently fit no other node, so they stay Pending while it is cordoned`, pending.map((each) => `${(0,unschedulable/* describePlaceable */.l$)(each)} (${otherNodes.explain(each)})`), 'Plan for the downtime. Unless they keep data there, you can add a node that can run them, or relax their scheduling constraints.'),
-        ...warnIfAny(`These pods on ${node} have no replica on another node, so they are unavailable until their replacements start`, onlyReplicas.map(pods_workloads/* keyOf */.TN), 'If a short outage is not acceptable, run a second replica where that is possible.'),
-    ];
-}
-function hasReplicaElsewhere(pod, { replicasOf }) {
-    const isServing = (other) => other.phase === 'Running' && !(0,pods_workloads/* isTerminating */.fy)(other);
-    return replicasOf(pod).some((other) => other.node !== pod.node && isServing(other));
-}
-
-// EXTERNAL MODULE: ./lib/core/state/pods/host-paths.js
-var host_paths = __webpack_require__(65139);
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/volumes.js
-
-
-
-
-
-
-
-
-
-
-function checkVolumes(disruption, displaced) {
-    const { workloads, node, isRemoved } = disruption;
-    const { volumes, nodes, pods } = workloads;
-    if (volumes.kind === 'unknown')
-        return reportUnread('PersistentVolumes', volumes, { isRequired: isRemoved });
-    if (nodes.kind === 'unknown')
-        return reportUnread('Nodes', nodes, { isRequired: isRemoved });
-    if (pods.kind === 'unknown')
-        return reportUnread('pods', pods, { isRequired: isRemoved });
-    const localVolumes = describeClaimedVolumes(disruption, volumes.value, pods.value);
-    if (isRemoved)
-        return checkRemoval(disruption, localVolumes);
-    const rejectsPodsAfterwards = displaced.some((each) => each.node === node && each.placeable.claims.length > 0);
-    const until = rejectsPodsAfterwards ? 'admits them again' : 'is uncordoned';
-    return [
-        ...refuseIfAny(`These pods would start on another node, without their files on ${node}`, listRefused(disruption, 'local-volumes'), (0,advice/* adviseOnFiles */.ri)(node)),
-        ...warnIfAny(`These pods on ${node} may start on another node, without their files`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.files)).map(pods_workloads/* keyOf */.TN), 'Copy what they still need before the run.'),
-        ...warnIfAny(`These volumes exist only on ${node}, so their pods cannot use them until it ${until}`, localVolumes, 'Plan for the downtime, or move the data to replicated storage.'),
-        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.files))),
-    ];
-}
-function checkRemoval(disruption, claimed) {
-    const { workloads, node } = disruption;
-    const retained = (0,known/* valueOr */.dd)(workloads.volumes, []).filter((volume) => volume.isReleased && volume.isRetained && existsOnlyHere(volume, disruption));
-    const paths = (0,host_paths/* listHostPaths */.D$)(workloads, node).filter(({ isData }) => isData);
-    const unclaimed = [
-        ...retained.map(({ name }) => `${name} (retained)`),
-        ...paths.map(({ path, name }) => `${path} (${name})`),
-    ];
-    const isDead = (0,known/* valueOr */.dd)(workloads.nodes, []).some(({ name, ready }) => name === node && !ready);
-    const mayBeShared = paths.length + listRefused(disruption, 'local-volumes').length > 0 && !isDead;
-    const consent = mayBeShared ? ` ${(0,advice/* offerConsentForFiles */.rI)()}` : '';
-    const summary = `${node} is being removed, but these volumes exist only there`;
-    return [
-        ...refuseIfAny(summary, isDead ? claimed : [...claimed, ...unclaimed], `Move the data, and delete the pods, claims and PersistentVolumes that still use it there.${consent} To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`),
-        ...warnIfAny(summary, isDead ? unclaimed : [], 'If the disk can still be read, copy them before you wipe it.'),
-    ];
-}
-function existsOnlyHere({ nodeAffinity }, { workloads, node, removedNodes }) {
-    const names = (0,lists/* namesOf */.eZ)((0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity ?? [], each)));
-    return names.includes(node) && names.every((name) => name === node || removedNodes.includes(name));
-}
-function describeClaimedVolumes(disruption, volumes, allPods) {
-    const { isRemoved, evictedPods, fates, otherNodes } = disruption;
-    const ephemeralClaims = new Set(allPods.flatMap(({ namespace, ephemeralClaims }) => ephemeralClaims.map((name) => (0,pods_workloads/* keyOf */.TN)({ namespace, name }))));
-    const pods = isRemoved ? [...fates.keys()] : evictedPods.filter((pod) => !otherNodes.mayAdmitLater(pod));
-    return volumes.flatMap((volume) => {
-        const { claim } = volume;
-        if (claim === null || ephemeralClaims.has((0,pods_workloads/* keyOf */.TN)(claim)))
-            return [];
-        const users = pods.filter((pod) => pod.namespace === claim.namespace && pod.claims.includes(claim.name));
-        if (!isRemoved && users.length === 0)
-            return [];
-        const isUsedHere = (0,host_paths/* mayHoldData */.VL)(volume.path) && users.some((pod) => !pod.isSafeToEvict);
-        if (!isUsedHere && !existsOnlyHere(volume, disruption))
-            return [];
-        const details = [`claim ${(0,pods_workloads/* keyOf */.TN)(claim)}`, ...users.map((pod) => `pod ${(0,pods_workloads/* keyOf */.TN)(pod)}`)];
-        return `${volume.name} (${details.join(', ')})`;
-    });
-}
-
-// EXTERNAL MODULE: ./lib/core/etcd-fitness/published.js
-var published = __webpack_require__(46313);
-// EXTERNAL MODULE: ./lib/core/fleet/tools/collection.js
-var collection = __webpack_require__(23658);
-// EXTERNAL MODULE: ./lib/core/state/role-controller.js
-var role_controller = __webpack_require__(3086);
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/vote-only.js
-
-
-
-
-
-
-
-
-
-
-
-function checkVoteOnly(workloads, disruptions, changes, displaced, now) {
-    const secondsSinceOutage = (0,published/* parseSecondsSinceOutage */.sk)(workloads.voteOnlyStatus ?? '', now);
-    const secondsLeft = (node) => collection/* VOTE_ONLY_SECONDS */.ge - (secondsSinceOutage.get(node) ?? Number.NaN);
-    const closing = disruptions.filter((each) => each.restartsServerContainer && secondsLeft(each.node) > 0);
-    const tainted = (0,known/* valueOr */.dd)(workloads.nodes, []).filter(({ taints }) => taints.map(role_change_taints/* formatTaint */.eh).includes(collection/* VOTE_ONLY */.mQ));
-    const closed = [...new Set([...closing.map(({ node }) => node), ...tainted.map(({ name }) => name)])].sort();
-    if (closed.length === 0)
-        return [];
-    const evicted = new Set(disruptions.flatMap(({ evictedPods }) => evictedPods));
-    const awaited = new Set((0,unschedulable/* lastingPods */.pb)(workloads).filter((pod) => pod.ready && evicted.has(pod)));
-    for (const { placeable } of displaced)
-        awaited.delete(placeable);
-    const taints = closed.map((node) => ({ node, add: [collection/* VOTE_ONLY */.mQ], remove: [] }));
-    const stranded = findDisplaced(workloads, disruptions, [...changes, ...taints]).filter(({ placeable, fate }) => fate !== 'unreplaceable' && awaited.has(placeable));
-    if (stranded.length === 0)
-        return [];
-    const pods = (0,pods_workloads/* listObjects */.L)(stranded.map(({ placeable }) => (0,pods_workloads/* keyOf */.TN)(placeable)));
-    const evidence = `After this run, ${role_controller/* THE_ROLE_CONTROLLER */.ww} would keep new pods off ${(0,lists/* formatList */.ki)(closed)} with the taint ${collection/* VOTE_ONLY */.mQ}. These pods would have no node: ${pods}.`;
-    const seconds = Math.max(...closed.map(secondsLeft));
-    const when = seconds > 0 ? `in ${(0,time/* formatAge */.nV)(seconds, Math.ceil)}` : 'once that taint is lifted';
-    const hosts = disruptions.filter((each) => stranded.some(({ node }) => node === each.node)).map(({ host }) => host);
-    return [
-        (0,check/* createResultBuilder */.Vt)('pod-placement')('failure', hosts, evidence, `Run this again ${when}, or ${role_controller/* END_VOTE_ONLY */.SB}.`),
-    ];
-}
-
-;// CONCATENATED MODULE: ./lib/core/preflight/pods/workloads.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function checkWorkloads(workloads, nodes, { drain, drainTimeoutSeconds, now }, changes = [], storageResults = []) {
-    const all = buildDisruptions(workloads, nodes, changes, drain === 'wait', now);
-    const losingPods = all.filter((each) => isEmptied(each) || each.isRemoved);
-    const hasNodeChange = ({ node }) => changes.some((change) => change.node === node);
-    const displaced = findDisplaced((0,unschedulable/* withoutVoteOnly */.T7)(workloads), all, changes);
-    const voteOnly = checkVoteOnly(workloads, all, changes, displaced, now);
-    const firstUpgraded = all.find(({ upgradesServer }) => upgradesServer);
-    const checks = [
-        {
-            code: 'runner-selector',
-            targets: drain === 'wait' ? all : [],
-            check: checkRunners,
-            passed: `${(0,option_names/* bareOption */.kx)('runner-selector')} is valid.`,
-        },
-        {
-            code: 'disruption-budgets',
-            targets: all.filter(isEmptied),
-            check: checkBudgets,
-            passed: 'No PodDisruptionBudget blocks an eviction.',
-        },
-        { code: 'bare-pods', targets: losingPods, check: checkBarePods, passed: 'No pod without a controller is evicted.' },
-        {
-            code: 'jobs',
-            targets: losingPods,
-            check: (each) => checkJobs(each, drainTimeoutSeconds),
-            passed: 'No Kubernetes Job is interrupted.',
-        },
-        {
-            code: 'pod-placement',
-            targets: all.filter((each) => losingPods.includes(each) || hasNodeChange(each)),
-            check: (each) => checkPlacement(each, displaced, changes),
-            passed: 'No pod is known to lack another node.',
-        },
-        {
-            code: 'cluster-dns',
-            targets: (0,known/* valueOr */.dd)(workloads.dns, 'disabled') === 'disabled' ? [] : all,
-            check: (each) => {
-                const outage = each === all[0] ? checkDnsIsUp(each) : [];
-                return [...outage, ...checkDns(each, each === firstUpgraded)];
-            },
-            passed: 'The plan does not interrupt DNS for other nodes.',
-        },
-        {
-            code: 'local-volumes',
-            targets: losingPods,
-            check: (each) => [...checkVolumes(each, displaced), ...checkLonghorn(each)],
-            passed: 'No local volume is affected.',
-        },
-    ];
-    return [
-        ...storageResults,
-        ...checks.flatMap((check) => runCheck(check, [...voteOnly, ...storageResults])),
-        ...voteOnly,
-    ];
-}
-function runCheck({ code, targets, check, passed }, further) {
-    const results = targets.flatMap((target) => check(target).map((result) => ({ ...result, code, hosts: [target.host] })));
-    const hasFindings = results.length > 0 || further.some((result) => result.code === code);
-    if (hasFindings || targets.length === 0)
-        return results;
-    return [{ code, status: 'pass', hosts: targets.map(({ host }) => host), evidence: passed, fix: null }];
-}
-function checkRunners({ workloads, node, isDrained, runnerPods, evictedPods }) {
-    const selector = (0,option_names/* bareOption */.kx)('runner-selector');
-    if (workloads.runners.kind === 'invalid') {
-        const evidence = `Kubernetes rejects ${selector}: ${workloads.runners.why}.`;
-        const fix = `Set ${selector} to a label selector as for "kubectl get pods -l", such as app=runner.`;
-        return [{ status: isDrained ? 'failure' : 'warning', evidence, fix, isMandatory: true }];
-    }
-    if (workloads.runners.kind === 'unknown')
-        return reportUnread('runner pods', workloads.runners, { isRequired: isDrained });
-    if (workloads.pods.kind === 'unknown')
-        return reportUnread('pods', workloads.pods, { isRequired: false });
-    return warnIfAny(`${node} is not drained, so jobs in these runner pods may be interrupted`, isDrained ? [] : [...runnerPods, ...evictedPods.filter(pods_workloads/* hasRunnerOwner */.QP)].map(pods_workloads/* keyOf */.TN), 'Only a Ready node that runs k3s is drained. Restore the node first, or wait until the jobs have ended.');
-}
-const mayEndPods = ({ isDrained, pods }) => isDrained && pods !== 'keep-running';
-function checkBarePods(disruption) {
-    const { workloads, node } = disruption;
-    if (workloads.pods.kind === 'unknown')
-        return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
-    return [
-        ...refuseIfAny(`These pods on ${node} would be lost`, listRefused(disruption, 'bare-pods'), (0,advice/* adviseOnBarePods */.A$)()),
-        ...warnIfAny(`These pods on ${node} have no controller, so they are deleted and not recreated`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.bare)).map(pods_workloads/* keyOf */.TN), 'Recreate them afterwards.'),
-        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.bare))),
-    ];
-}
-function checkJobs(disruption, waitSeconds) {
-    const { workloads, node, now } = disruption;
-    if (workloads.pods.kind === 'unknown')
-        return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
-    const secondsOf = (pod) => (now - pod.startedAt) / 1000;
-    const awaited = listPodsWith(disruption, ({ kind }) => kind === 'awaited').filter((pod) => !(0,fate/* isRunningHelm */.WK)(pod));
-    const overdue = awaited.filter((pod) => secondsOf(pod) > waitSeconds);
-    return [
-        ...refuseIfAny(`These Jobs on ${node} have already run for longer than the drain would wait (${(0,option_names/* bareOption */.kx)('drain-timeout')})`, overdue.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,time/* formatAge */.nV)(secondsOf(pod))})`), (0,advice/* adviseOnJobs */.AJ)()),
-        ...warnIfAny(`These Jobs on ${node} are interrupted`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.job)).map(pods_workloads/* keyOf */.TN), 'An interrupted Job starts again, or fails if it has reached its backoffLimit.'),
-        ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.job))),
-        ...passIfAny(`The drain of ${node} waits for these Jobs`, awaited.filter((pod) => !overdue.includes(pod))),
-    ];
-}
-
+// EXTERNAL MODULE: ./lib/core/preflight/pods/workloads.js + 9 modules
+var pods_workloads = __webpack_require__(33668);
 // EXTERNAL MODULE: ./lib/core/preflight/ports.js
 var ports = __webpack_require__(64015);
 // EXTERNAL MODULE: ./lib/core/preflight/restart/node-operations.js + 1 modules
@@ -56435,6 +57097,8 @@ var node_operations = __webpack_require__(4335);
 var preflight_scope = __webpack_require__(38500);
 // EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
 var k3s_version = __webpack_require__(3126);
+// EXTERNAL MODULE: ./lib/core/state/observed/known.js
+var known = __webpack_require__(19209);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/faults.js
 var faults = __webpack_require__(74053);
 ;// CONCATENATED MODULE: ./lib/core/preflight/starts.js
@@ -56669,6 +57333,8 @@ function acceptsCa(own, accepted) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/tools/advice.js
 var tools_advice = __webpack_require__(67322);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
 ;// CONCATENATED MODULE: ./lib/core/preflight/upgrade/binary.js
 
 
@@ -56758,6 +57424,8 @@ function describeFix({ facts }, { host }, { kind }) {
 
 // EXTERNAL MODULE: ./lib/core/preflight/upgrade/known-issues.js
 var known_issues = __webpack_require__(50228);
+// EXTERNAL MODULE: ./lib/core/operations/remedy.js
+var remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
 var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/preflight/upgrade/skew.js
@@ -56807,148 +57475,10 @@ function findInstalledRelease(host, starts, probes) {
     return (0,known/* valueOr */.dd)(probed, host.nodeVersion);
 }
 
-// EXTERNAL MODULE: ./lib/core/state/volumes.js
-var volumes = __webpack_require__(13890);
-// EXTERNAL MODULE: ./lib/core/text/sizes.js
-var sizes = __webpack_require__(81513);
-;// CONCATENATED MODULE: ./lib/core/preflight/volumes.js
-
-
-
-
-
-
-
-
-
-
-const RESERVE_BYTES = 512 * 2 ** 20;
-const EVICTION_THRESHOLD = 0.05;
-const LARGE_BYTES = 2 ** 30;
-const describeUse = ({ path, name }) => `${path} (${name})`;
-function listContainerChanges(scope) {
-    return scope.changing.flatMap((host) => {
-        const start = scope
-            .stepsOf(host)
-            .findLast((step) => step.action === 'start-service' || step.action === 'restart-service' || step.action === 'run-command');
-        const roleWithData = host.current?.storage?.holder ?? null;
-        if (start === undefined || roleWithData === null)
-            return [];
-        const isRestart = roleWithData === start.role;
-        if (isRestart && !(0,preflight_scope/* isRunning */.W_)(host, roleWithData))
-            return [];
-        return { host, role: start.role, isRestart };
-    });
-}
-function listPathUses(workloads, { host }) {
-    const node = host.nodeName ?? host.name;
-    const pods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => pod.node === node);
-    const hostPaths = (0,host_paths/* listHostPaths */.D$)(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
-    return [...listVolumePaths(workloads, node, pods), ...hostPaths];
-}
-function listVolumePaths(workloads, node, pods) {
-    const usedClaims = pods.flatMap((pod) => pod.claims.map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name })));
-    const ephemeralClaims = pods.flatMap((pod) => pod.ephemeralClaims.map((name) => (0,pods_workloads/* keyOf */.TN)({ ...pod, name })));
-    return (0,known/* valueOr */.dd)(workloads.volumes, []).flatMap(({ name, path, claim, isRetained, nodeAffinity }) => {
-        const nodes = nodeAffinity && (0,known/* valueOr */.dd)(workloads.nodes, []).filter((each) => (0,scheduling/* matchesNode */.ck)(nodeAffinity, each));
-        const mayBeHere = !nodes || nodes.some((each) => each.name === node);
-        if (path === '' || !mayBeHere)
-            return [];
-        if (claim === null)
-            return { path, name: `volume ${name}`, isClaimed: false, isData: isRetained, isCertain: false };
-        const key = (0,pods_workloads/* keyOf */.TN)(claim);
-        if (ephemeralClaims.includes(key))
-            return [];
-        const isCertain = nodes?.length === 1 || usedClaims.includes(key);
-        return { path, name: `volume ${name}, claim ${key}`, isClaimed: true, isData: true, isCertain };
-    });
-}
-function checkNodeStorage(change, workloads, evidence) {
-    const { name } = change.host;
-    const unchecked = (why) => (0,check/* createResultBuilder */.Vt)('local-volumes')('unknown', [name], `The volumes on ${name} could not be checked: ${why}.`, 'Fix that, then run this again.');
-    if (evidence.kind === 'unknown')
-        return [unchecked(evidence.why)];
-    const unread = [workloads.volumes, workloads.nodes, workloads.pods].find((each) => each.kind === 'unknown');
-    if (unread !== undefined)
-        return [{ ...unchecked(unread.why), apiError: unread.why }];
-    const uses = listPathUses(workloads, change.host);
-    const { copy } = evidence.value;
-    const space = copy === null ? [] : [checkSpace(change, copy)];
-    return [...space, ...checkLosses(change, uses, evidence.value), ...checkOlderData(change, uses, evidence.value)];
-}
-const describeOverride = () => `To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`;
-function checkSpace({ host: { name }, role }, copy) {
-    const result = (0,check/* createResultBuilder */.Vt)('disk-space');
-    if (copy === 'unmeasured')
-        return result('unknown', [name], `The local-path volumes on ${name} take too long to measure here.`, 'A dry run of its promotion measures them.');
-    const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
-    const needed = bytes + RESERVE_BYTES;
-    const evidence = `${name} has ${(0,sizes/* formatBytes */.z)(freeBytes)} free, ` +
-        `and needs ${(0,sizes/* formatBytes */.z)(needed)} to copy its local-path volumes and start the ${role}.`;
-    const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
-    const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
-    if (freeBytes < needed)
-        return result('failure', [name], evidence, fix);
-    if (freeBytes - bytes < totalBytes * EVICTION_THRESHOLD)
-        return result('warning', [name], `${evidence} The node would then be under disk pressure.`, fix);
-    if (role === 'server' && freeBytes < needed + bytes)
-        return result('warning', [name], `${evidence} A rollback would lack the space to copy them back.`, fix);
-    if (bytes < LARGE_BYTES)
-        return result('pass', [name], evidence);
-    return result('warning', [name], `${name} is down while ${(0,sizes/* formatBytes */.z)(bytes)} of local-path volumes are copied. ` +
-        `The originals stay in ${volumes/* RETIRED_STORAGE */.eE}.`, `To reclaim that space afterwards, run "${reclaimCommand}" there.`);
-}
-function checkLosses({ host, role, isRestart }, uses, { lostPaths, lostImages }) {
-    const { name } = host;
-    const lost = uses.filter((use) => lostPaths.some(({ path, isEmpty }) => path === use.path && (use.isCertain || !isEmpty)));
-    const blocks = (use) => use.isClaimed || (use.isData && (0,preflight_scope/* isRunning */.W_)(host));
-    const lostVolumes = lost.filter(blocks).map(describeUse);
-    const lostFiles = lost.filter((use) => !blocks(use)).map(describeUse);
-    const needsMount = lost.some(({ path }) => (0,volumes/* isWithin */.UO)(path, volumes/* STORAGE */.O3));
-    const move = needsMount
-        ? 'Move the data to a mount that both Compose services have at that path, and recreate the container.'
-        : `Move the data to a local-path volume in ${volumes/* STORAGE */.O3}.`;
-    const release = needsMount ? '' : ' Then delete the pods, claims and PersistentVolumes that still use the old path.';
-    const loss = isRestart
-        ? `A restart can recreate the ${role} container on ${name}, which deletes`
-        : `The ${role} container on ${name} will not have`;
-    const result = (0,check/* createResultBuilder */.Vt)('local-volumes');
-    const results = [];
-    if (lostVolumes.length > 0) {
-        const evidence = `${loss} these volumes: ${(0,pods_workloads/* listObjects */.L)(lostVolumes)}.`;
-        const fix = `${move}${release} ${describeOverride()}`;
-        results.push({ ...result('failure', [name], evidence, fix), namesOverride: true });
-    }
-    if (lostFiles.length > 0) {
-        const evidence = `${loss} these files: ${(0,pods_workloads/* listObjects */.L)(lostFiles)}.`;
-        results.push(result('warning', [name], evidence, `${move} A cache needs no action.`));
-    }
-    if (lostImages.length > 0) {
-        const evidence = `${loss} these imported images: ${(0,pods_workloads/* listObjects */.L)(lostImages)}.`;
-        results.push(result('warning', [name], evidence, 'Import them again afterwards, or push them to a registry.'));
-    }
-    return results;
-}
-function checkOlderData({ host: { name } }, uses, { leftovers }) {
-    const result = (0,check/* createResultBuilder */.Vt)('local-volumes');
-    return leftovers.map(({ source, names, isDuplicate }) => {
-        const claimed = uses.filter((use) => use.isClaimed && names.some((each) => (0,volumes/* isWithin */.UO)(use.path, `${volumes/* STORAGE */.O3}/${each}`)));
-        if (isDuplicate || claimed.length === 0) {
-            const evidence = `Older data in ${source} on ${name} is moved to ${volumes/* RETIRED_STORAGE */.eE} ` + `and not served: ${(0,pods_workloads/* listObjects */.L)(names)}.`;
-            return { ...result('warning', [name], evidence, 'Copy what you still need from there.'), isAboutLeftovers: true };
-        }
-        const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this role ` +
-            `change would set the data aside: ${(0,pods_workloads/* listObjects */.L)(claimed.map(describeUse))}.`;
-        const fix = `Restore the data first, with the command that ${(0,remedy/* quoteCommands */.PH)(remedy/* STATUS */.XQ)} prints. ${describeOverride()}`;
-        return {
-            ...result('failure', [name], evidence, fix),
-            actions: [remedy/* STATUS */.XQ],
-            namesOverride: true,
-            isAboutLeftovers: true,
-        };
-    });
-}
-
+// EXTERNAL MODULE: ./lib/core/preflight/volumes.js
+var volumes = __webpack_require__(65072);
+// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
+var state_pods_workloads = __webpack_require__(71623);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/assess.js + 4 modules
 var assess = __webpack_require__(10431);
 // EXTERNAL MODULE: ./lib/engine/reconcile/join-urls/certificate-names.js + 1 modules
@@ -57019,24 +57549,10 @@ function listStartSteps(scope, host) {
     return steps.filter((step) => step === steps.find(({ role }) => role === step.role));
 }
 
-;// CONCATENATED MODULE: ./lib/engine/reconcile/preflight/volumes.js
-
-
-
-
-async function checkStorage(scope, workloads, clients) {
-    const resultsByHost = await (0,reconcile_clients/* hostLimit */.e)(clients).map(listContainerChanges(scope), async (change) => {
-        const { host, role, isRestart } = change;
-        const paths = [...new Set(listPathUses(workloads, host).map(({ path }) => path))];
-        if (isRestart && paths.length === 0)
-            return checkNodeStorage(change, workloads, (0,known/* known */.eO)(volumes/* UNAFFECTED_STORAGE */.UP));
-        const evidence = await clients.hosts.inspectStorage(host.host, { role, isRestart, paths });
-        return checkNodeStorage(change, workloads, evidence);
-    });
-    return resultsByHost.flat();
-}
-
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/volumes.js
+var preflight_volumes = __webpack_require__(91302);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/preflight/run-checks.js
+
 
 
 
@@ -57071,6 +57587,10 @@ async function planWithPreflight(assessment, clients) {
     const { input, intent, observed } = assessment;
     const scope = new preflight_scope/* Scope */.HG({ desired: input.desired, intent, observed }, plan);
     return (0,plan_plan/* withPreflight */.yi)(plan, await runPreflight(scope, clients));
+}
+async function planApplyWithPreflight(assessment, clients) {
+    const apply = await planWithPreflight(assessment, clients);
+    return (0,join_plans/* joinPlans */.x)(apply, await planUpgradeWithPreflight(assessment, apply, clients));
 }
 async function planUpgradeWithPreflight(assessment, apply, clients) {
     const { input, intent, observed } = assessment;
@@ -57121,7 +57641,7 @@ async function recheckTokens(scope, clients, earlier) {
 const LOSS_CHECKS = ['local-volumes', 'upgrade-path'];
 async function recheckLosses(scope, clients) {
     const endsPods = scope.disruptedNodes.some((node) => node.isRemoved || (node.isDrained && node.pods !== 'keep-running'));
-    const mayLoseData = endsPods || listContainerChanges(scope).length > 0;
+    const mayLoseData = endsPods || (0,volumes/* listContainerChanges */.TJ)(scope).length > 0;
     const all = [...(0,node_operations/* checkNodeOperation */.a)(scope), ...(mayLoseData ? await checkPods(scope, clients, null) : [])];
     const losses = all.filter(({ code }) => LOSS_CHECKS.includes(code));
     return { ran: true, results: (0,evaluate/* decideOutcomes */.M)(scope, losses), command: scope.command };
@@ -57132,12 +57652,13 @@ async function checkHostsAndPods(scope, clients, builds) {
 }
 async function checkPods(scope, clients, building) {
     const { disruptedNodes, facts } = scope;
-    const affectsPods = disruptedNodes.length + listContainerChanges(scope).length > 0;
-    const reading = affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : pods_workloads/* NO_WORKLOADS */.Lw;
+    const containerChanges = (0,volumes/* listContainerChanges */.TJ)(scope);
+    const affectsPods = disruptedNodes.length + containerChanges.length > 0;
+    const reading = affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : state_pods_workloads/* NO_WORKLOADS */.Lw;
     const [workloads] = await Promise.all([reading, building]);
-    const storageResults = await checkStorage(scope, workloads, clients);
+    const storageResults = await (0,preflight_volumes/* checkStorage */.s)(containerChanges, workloads, clients);
     const settings = { ...facts.state.intent, now: clients.clock() };
-    return checkWorkloads(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults);
+    return (0,pods_workloads/* checkWorkloads */.h)(workloads, disruptedNodes, settings, scope.nodeChanges, storageResults);
 }
 async function checkHosts(scope, clients, builds) {
     const builtStarts = builds ? await inspectStarts(scope, clients, { builds: true }) : null;
@@ -57167,6 +57688,35 @@ async function checkHosts(scope, clients, builds) {
         ...(0,hosts/* checkClockSkew */.zV)(scope, probes),
         ...(0,hosts/* checkConfiguration */.Lq)(scope, configs),
     ];
+}
+
+
+/***/ }),
+
+/***/ 91302:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   s: () => (/* binding */ checkStorage)
+/* harmony export */ });
+/* harmony import */ var _core_preflight_volumes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65072);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_volumes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(13890);
+/* harmony import */ var _clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25417);
+
+
+
+
+async function checkStorage(changes, workloads, clients) {
+    const resultsByHost = await (0,_clients_js__WEBPACK_IMPORTED_MODULE_2__/* .hostLimit */ .e)(clients).map(changes, async (change) => {
+        const { host, role, isRestart } = change;
+        const paths = [...new Set((0,_core_preflight_volumes_js__WEBPACK_IMPORTED_MODULE_0__/* .listPathUses */ .KV)(workloads, host).map(({ path }) => path))];
+        if (isRestart && paths.length === 0)
+            return (0,_core_preflight_volumes_js__WEBPACK_IMPORTED_MODULE_0__/* .checkNodeStorage */ .W_)(change, workloads, (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_3__/* .known */ .eO)(_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_1__/* .UNAFFECTED_STORAGE */ .UP));
+        const evidence = await clients.hosts.inspectStorage(host.host, { role, isRestart, paths });
+        return (0,_core_preflight_volumes_js__WEBPACK_IMPORTED_MODULE_0__/* .checkNodeStorage */ .W_)(change, workloads, evidence);
+    });
+    return resultsByHost.flat();
 }
 
 
@@ -57256,7 +57806,7 @@ async function mayBeRunning(facts, { nodeName, url }, { hosts }) {
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19209);
 /* harmony import */ var _core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(83474);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
-/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52805);
+/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58768);
 /* harmony import */ var _shared_queries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65578);
 
 
@@ -57271,17 +57821,13 @@ async function checkCandidates(facts, clients) {
     for (let start = 0; start < agents.length; start += size) {
         const batch = agents.slice(start, start + size);
         const promotions = new Map(batch.map((agent) => [agent.name, (0,_core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .planPromotion */ .z)(facts, agent)]));
-        const batchClients = (0,_shared_queries_js__WEBPACK_IMPORTED_MODULE_2__/* .withSharedProbes */ .v)(withBriefMeasuring(clients), facts, [...promotions.values()]);
+        const batchClients = (0,_shared_queries_js__WEBPACK_IMPORTED_MODULE_2__/* .withSharedProbes */ .vo)((0,_shared_queries_js__WEBPACK_IMPORTED_MODULE_2__/* .withBriefMeasuring */ .eZ)(clients), facts, [...promotions.values()]);
         await Promise.all([...promotions].map(async ([name, scope]) => {
             const refused = (0,_core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRefusedPromotion */ .Rk)(name, scope);
             checked.set(name, refused ?? (0,_core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeCheckedPromotion */ .Yo)(name, await (0,_preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .runPreflight */ .hg)(scope, batchClients), scope));
         }));
     }
     return (0,_core_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .listStayingAgents */ .M8)(facts).map(({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] });
-}
-function withBriefMeasuring(clients) {
-    const inspectStorage = (host, request) => clients.hosts.inspectStorage(host, { ...request, isBrief: true });
-    return { ...clients, hosts: { ...clients.hosts, inspectStorage } };
 }
 function startCandidateChecks(facts, clients) {
     const { hosts } = clients;
@@ -57339,6 +57885,8 @@ var operations_remedy = __webpack_require__(63412);
 var fix_order = __webpack_require__(95609);
 // EXTERNAL MODULE: ./lib/core/status/candidates.js
 var status_candidates = __webpack_require__(83474);
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/blocked-restarts.js
+var blocked_restarts = __webpack_require__(80189);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/own-pod.js
 var own_pod = __webpack_require__(24810);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/settings.js
@@ -57618,8 +58166,9 @@ function checkSnapshotAge(facts, { snapshot }, evidence) {
 
 
 
+
 function findClusterProblems(facts, readings, evidence) {
-    return [
+    const problems = [
         ...checkAvailability(facts, readings, evidence),
         ...checkLock(facts, readings, evidence),
         ...checkDatabase(facts, readings),
@@ -57634,6 +58183,10 @@ function findClusterProblems(facts, readings, evidence) {
         ...checkVersions(facts, evidence),
         ...checkSettings(facts),
     ];
+    const blocked = (0,blocked_restarts/* findBlockedRestarts */.oM)(facts, problems);
+    const warnings = blocked.map((found) => (0,fault/* warning */.$e)('preflight', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text));
+    const reduce = (problem) => (0,blocked_restarts/* isHeldBack */.PT)(facts, problem, blocked) ? { ...problem, advice: (0,blocked_restarts/* withoutRestart */.we)(problem.advice) } : problem;
+    return [...warnings, ...problems.map(reduce)];
 }
 function checkLock({ members }, readings, { lock, now }) {
     if (lock.kind === 'unknown' && members.isApiUp) {
@@ -58309,6 +58862,8 @@ var observe_damage = __webpack_require__(47869);
 var exit_lines = __webpack_require__(85330);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/leaderless.js
 var leaderless = __webpack_require__(99500);
+// EXTERNAL MODULE: ./lib/engine/reconcile/preflight/forecast.js
+var preflight_forecast = __webpack_require__(96176);
 // EXTERNAL MODULE: ./lib/engine/reconcile/status/candidates.js
 var reconcile_status_candidates = __webpack_require__(75348);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/only-members.js
@@ -58360,13 +58915,14 @@ var shared_queries = __webpack_require__(65578);
 
 
 
+
 async function readHealth(assess, clients, { checksCandidates = false } = {}) {
     const { assessment, datastores: probed } = await (0,leaderless/* assessWithDatastores */.P)(assess, clients);
     const { input, intent, observed } = assessment;
     const facts = new state_facts/* Facts */.A((0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed }));
-    const shared = (0,shared_queries/* withSharedQueries */.E)(clients, facts);
+    const shared = (0,shared_queries/* withSharedQueries */.EF)(clients, facts);
     const checks = checksCandidates ? (0,reconcile_status_candidates/* startCandidateChecks */.J)(facts, shared) : null;
-    const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines] = await Promise.all([
+    const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines, forecasted] = await Promise.all([
         read_status_readLock(facts, clients),
         readVersionsWithoutNode(facts, clients),
         readLeftoverKeys(facts, clients),
@@ -58375,14 +58931,21 @@ async function readHealth(assess, clients, { checksCandidates = false } = {}) {
         readWorkloads(facts, shared),
         (0,observe_damage/* readDamage */.S)(facts, clients),
         (0,exit_lines/* readExitLines */.q)(facts, clients),
+        checksCandidates ? (0,preflight_forecast/* withForecast */.K)(facts.state, shared) : facts.state,
     ]);
+    clients.onObserved?.(forecasted);
+    const { forecast } = forecasted.observed;
     const databases = await inspectDatabases(facts, probed, clients);
     const evidence = { ...databases, versions, keys, volumes, workloads, damage, lock, now, runsOn: intent.runsOn };
     const replacements = candidates && (0,lost_hosts_replacements/* chooseReplacements */.B)(facts, candidates);
-    const state = (0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed: { ...observed, replacements, exitLines } });
+    const state = (0,plan_next_apply/* asPlainApply */.nH)({
+        desired: input.desired,
+        intent,
+        observed: { ...observed, replacements, exitLines, forecast },
+    });
     const { status, apply } = evaluateStatus(input, state, evidence, candidates ?? []);
     const mayRestart = input.preview ? [] : (0,possible_restarts/* listPossibleRestarts */.O)({ ...state, intent }, apply.simulated);
-    return { facts, evidence, status, mayRestart };
+    return { facts, evidence, status, mayRestart, failedChecks: forecast?.failedChecks ?? [] };
 }
 async function read_status_readLock({ members }, clients) {
     const lock = await clients.cluster.lockState(members.apiServers);
@@ -58426,8 +58989,9 @@ function readWorkloads({ members }, { cluster }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: () => (/* binding */ withSharedQueries),
-/* harmony export */   v: () => (/* binding */ withSharedProbes)
+/* harmony export */   EF: () => (/* binding */ withSharedQueries),
+/* harmony export */   eZ: () => (/* binding */ withBriefMeasuring),
+/* harmony export */   vo: () => (/* binding */ withSharedProbes)
 /* harmony export */ });
 /* harmony import */ var _core_preflight_ports_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64015);
 /* harmony import */ var _clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25417);
@@ -58460,6 +59024,10 @@ function withSharedProbes(clients, { members }, scopes) {
         return limit(() => clients.hosts.probe(host, { ...request, endpoints }));
     };
     return { ...clients, hosts: { ...clients.hosts, probe: once(probeForAllPlans, ({ name }, _request) => name) } };
+}
+function withBriefMeasuring(clients) {
+    const inspectStorage = (host, request) => clients.hosts.inspectStorage(host, { ...request, isBrief: true });
+    return { ...clients, hosts: { ...clients.hosts, inspectStorage } };
 }
 function once(work, keyOf = () => '') {
     const results = new Map();

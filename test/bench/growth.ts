@@ -104,6 +104,12 @@ compare('`upgrade --dry-run` on 100 hosts, by pods', 1000, async (pods) => {
   return ownSeconds(() => session.run('upgrade --dry-run', { workloads }));
 });
 
+compare('`status` with its forecast on 100 hosts, by pods', 1000, async (pods) => {
+  const [session, cluster] = [await macs(100), withPods(pods, 100)];
+  const workloads = () => observeWorkloads(cluster.kubectlOn(N1), 'app=runner');
+  return ownSeconds(() => session.run('status', { workloads, exitCode: 'any' }));
+});
+
 compare('A drain and the wait for its workloads, by pods', 1000, async (pods) => {
   const cluster = withPods(pods);
   const evicted = range(pods / 2)

@@ -160,5 +160,24 @@ const HOST_TEXT: readonly Mutation[] = [
   },
 ];
 
+const forecastTest = (name: string) => ({ file: 'test/engine/commands/merge-prediction/forecast.long.test.ts', name });
+
+const FORECAST: readonly Mutation[] = [
+  {
+    name: 'forecast: a Job leaves a mark',
+    file: 'src/core/preflight/forecast.ts',
+    from: " && code !== 'jobs'",
+    to: '',
+    test: forecastTest('a Job had outlasted'),
+  },
+  {
+    name: "forecast: a manual run's override lifts a mark",
+    file: 'src/engine/commands/invocation/invoke.ts',
+    from: "=== 'workflow_dispatch';",
+    to: "=== '';",
+    test: forecastTest('an override in the workflow file'),
+  },
+];
+
 /** The review of a pull request, the state record, `init` and the secrets in reports. */
-export const GITHUB_MUTATIONS: readonly Mutation[] = [...REVIEW, ...SETUP, ...HOST_TEXT];
+export const GITHUB_MUTATIONS: readonly Mutation[] = [...REVIEW, ...FORECAST, ...SETUP, ...HOST_TEXT];

@@ -45,13 +45,16 @@ export function forecastPods(facts: Facts, observed: Workloads, now: number): re
   const demotions = servers.map((host) => nodeOf(host)).flatMap((node) => toAgent(node, serverTaints));
   const promotions = working.filter((host) => !servers.includes(host)).map((host) => toServer(nodeOf(host)));
   const ofNode = (host: HostFacts): readonly FailedCheck[] => {
+    const removed = [{ ...disrupt(host), isRemoved: true }];
+    const ofRemoval = check('removal', removed);
+    // Each check reads the pods of the whole cluster. Pods that can do without their node can do with any change of it.
+    if (ofRemoval.length === 0) return [];
     const [node, isServer] = [nodeOf(host), servers.includes(host)];
     const others = isServer ? promotions : demotions;
     const own = isServer ? toAgent(node, serverTaints) : [toServer(node), { node, add: serverTaints, remove: [] }];
-    const removed = [{ ...disrupt(host), isRemoved: true }];
     return [
       ...(host.isInService ? check(roleChangeFrom(host.runningRole), [disrupt(host)], [...own, ...others]) : []),
-      ...check('removal', removed),
+      ...ofRemoval,
       ...check('replacement', removed, [{ node: 'a new node', role: isServer ? 'server' : 'agent' }, ...others]),
     ];
   };

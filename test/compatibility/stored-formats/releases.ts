@@ -270,5 +270,9 @@ export const AWAITING_STATE =
 export const CRASHING_STATE =
   '<!-- fleet-role state v1 [{"cluster":"207f1a7f75","applied":"8ebe278488e47965c1464ef757208a90689e9d0e","begun":[],"awaitsRemoval":false,"maintenance":{"mode":"upgrade","target":"v1.35.4+k3s1","usesCommand":false},"wayBack":{"release":"v1.34.7+k3s1","savedAt":1772366400000},"nodes":[{"release":"v1.34.7+k3s1","marks":["pending"],"hosts":"ae462f2b3f,607950a52f,cf5cba6ce4,c084e242f8"},{"release":"v1.34.7+k3s1","installed":"v1.35.4+k3s1","marks":["pending","active","cordoned","down","crashing","unsettled","backup"],"hosts":"6630d7f13a"}],"isStopped":false}] -->';
 
+/** What a nightly check of 19418044 leaves after an upgrade, while mini5 is taken out. */
+export const NIGHTLY_STATE =
+  '<!-- fleet-role state v1 [{"cluster":"207f1a7f75","applied":"296429c4766939c67ec28114415f5bd3a1e78a28","begun":[],"awaitsRemoval":false,"wayBack":{"release":"v1.34.7+k3s1","savedAt":1772366400000},"hasAgentToken":false,"nodes":[{"release":"v1.34.8+k3s1","marks":[],"hosts":"ae462f2b3f,607950a52f,cf5cba6ce4"},{"release":"v1.34.8+k3s1","marks":["backup"],"hosts":"6630d7f13a"},{"release":"v1.34.8+k3s1","marks":["taken-out"],"hosts":"c084e242f8"}],"isStopped":false}] -->';
+
 /** What 8a014f21 stores for pull request 7, which replaces the server n2 with n4 in the inventory `hosts`. */
 export const PLAN_RECORD = '';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readEarlierRuns } from '#adapters/github/earlier-runs.js';
 import { isRecordOf, withHostNames } from '#adapters/github/state-record.js';
 import { listMarked } from '#core/state/state-record.js';
-import { AWAITING_STATE, CHECK_RUN, CRASHING_STATE } from './releases.js';
+import { AWAITING_STATE, CHECK_RUN, CRASHING_STATE, NIGHTLY_STATE } from './releases.js';
 
 const HOSTS = ['mini1', 'mini2', 'mini3', 'mini4', 'mini5'];
 
@@ -36,4 +36,13 @@ test.each([
   const record = withHostNames(run.records[0], HOSTS);
   expect(listMarked(record, 'pending')).toEqual(HOSTS);
   expect(record.nodes.get('mini2')).toMatchObject(mini2);
+});
+
+test('the state record of 19418044 is read whole, and forecasts nothing', () => {
+  const [run] = readEarlierRuns([{ ...CHECK_RUN, output: { summary: '', text: NIGHTLY_STATE } }], [null]);
+  const { nodes, isSwapping, wayBack } = withHostNames(run.records[0], HOSTS);
+  expect([...nodes.values()].map(({ release, marks }) => [release, ...marks].join(' '))).toEqual(
+    ['', ' backup', '', '', ' taken-out'].map((marks) => `v1.34.8+k3s1${marks}`),
+  );
+  expect([isSwapping, wayBack.release]).toEqual([undefined, 'v1.34.7+k3s1']);
 });

@@ -4,6 +4,7 @@ import type { Job, JobOptions } from '../../docs/on-github.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
 import { withMachine } from '../../model/fleet.js';
 import { HINDRANCES } from '../../model/hindering-pods.js';
+import { withVersions } from '../../model/maintenance.js';
 import { StatefulPods } from '../../model/stateful-pods.js';
 import type { Form } from '../../workstation/init/workflow/workflow-inputs.js';
 import { isGreen, MINOR, NEXT_MINOR, OLD, PATCH, textOf, upgradingOwner } from './upgrading-owner.js';
@@ -102,6 +103,12 @@ describe('a version', SLOW, () => {
       expect([isGreen(await owner.on.merge('second')), owner.running()]).toEqual([true, everyNode(NEXT_MINOR)]);
     },
   );
+
+  test('that is out of reach gets the same next release for servers and agents', async () => {
+    const owner = await upgradingOwner({ setUp: (state) => withVersions(state, 'v1.33.6+k3s1') });
+    const { apply } = await owner.merge(owner.declare(MINOR));
+    expect([...new Set(textOf(apply).match(/Upgrade to v\S+/g))]).toEqual(['Upgrade to v1.33.7+k3s3']);
+  });
 
   test('cannot be reverted after a finished minor upgrade, and no report offers an override for that', async () => {
     const owner = await upgradingOwner({ macs: false });

@@ -3,7 +3,7 @@ import { mounting, SAFE_TO_EVICT, StatefulPods } from '../../model/stateful-pods
 import { isGreen, textOf, upgradingOwner } from './upgrading-owner.js';
 
 // A year of maintenance on clusters with the kinds of workload that public k3s repositories deploy. None of them has a
-// reason to be refused, so every run must be green without an override, and harm nothing.
+// reason to be refused, so every check and every run must be green without an override, and harm nothing.
 
 const MONTH_SECONDS = 30 * 24 * 3600;
 
@@ -36,7 +36,15 @@ const cases = Object.keys(CLUSTERS).flatMap((title) => [true, false].map((macs) 
 test.each(cases)('a year with %s needs no person (Macs: %s)', { timeout: 600_000 }, async (title, macs) => {
   const [owner, pods] = [await upgradingOwner({ macs }), new StatefulPods()];
   CLUSTERS[title](pods);
-  const merge = (edit: () => unknown) => async () => (await owner.merge(edit, pods.options)).apply;
+  const merge = (edit: () => unknown) => async () => {
+    const night = await owner.on.nightly(pods.options);
+    const { plan, apply } = await owner.merge(edit, pods.options);
+    expect([night.check.title, isGreen(plan)], textOf(night) + textOf(plan)).toEqual([
+      expect.stringMatching(/^Nothing to do/),
+      true,
+    ]);
+    return apply;
+  };
   const upgrade = (release: string) => merge(owner.declare(`v1.${release}+k3s1`));
   const reboot = () => {
     pods.commandReboots = true;

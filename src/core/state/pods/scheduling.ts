@@ -126,6 +126,8 @@ export function whyNotPlaceable(
 
 const NAMED_NODES = 3;
 
+const groupByNode = memoize((pods: readonly Pod[]) => Map.groupBy(pods, ({ node }) => node));
+
 /** Finds nodes for pods in one state of a cluster, such as during a drain or after a plan. */
 export class Placement {
   readonly nodes: readonly SchedulingNode[];
@@ -135,7 +137,7 @@ export class Placement {
 
   constructor(nodes: readonly SchedulingNode[], pods: readonly Pod[], volumes: readonly Volume[]) {
     this.nodes = nodes;
-    this.#residents = Map.groupBy(pods, ({ node }) => node);
+    this.#residents = new Map(groupByNode(pods));
     this.#volumes = volumes;
   }
 

@@ -50,3 +50,23 @@ test.each([
   expect([...checkUpgradePath(from, stone, true), ...checkUpgradePath(stone, to, true)]).toEqual([]);
   expect(checkUpgradePath(from, to, false)).toEqual([]);
 });
+
+const RELEASES = ['30.4', '31.9', '32.5', '32.11', '33.6', '33.8', '33.13', '34.2', '34.9', '35.1', '36.1', '37.1'].map(
+  (each) => `v1.${each}+k3s1`,
+);
+
+test.each([true, false])('all faults of a path advise the same release, which can come next (etcd: %s)', (hasEtcd) => {
+  for (const [index, from] of RELEASES.entries()) {
+    for (const to of RELEASES.slice(index + 1)) {
+      const faults = checkUpgradePath(from, to, hasEtcd);
+      const advised = faults.map(({ message }) => /Upgrade to (\S+)/.exec(message)[1]);
+      expect(advised, `${from} to ${to}`).toEqual(advised.map(() => advised[0]));
+      // Of a minor release, an operator picks a late patch.
+      const next = advised.map((each) => (each.includes('k3s') ? each : `${each}.30+k3s1`));
+      expect(
+        next.flatMap((each) => checkUpgradePath(from, each, hasEtcd)),
+        `${from} to ${to}`,
+      ).toEqual([]);
+    }
+  }
+});

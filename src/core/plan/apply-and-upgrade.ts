@@ -53,9 +53,7 @@ export function forecastUpgrade(
   if (!isUpgradeDue(new Facts(state))) return null;
   const plan = makePlan({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
   const scope = new Scope(state, plan);
-  const results = isOffline
-    ? [...checkUpgradeOffline(scope, input.desired), ...checkRecord(scope, input.recorded)]
-    : checkNodeOperation(scope);
+  const results = isOffline ? checkUpgradeOffline(scope, input.desired, input.recorded) : checkNodeOperation(scope);
   return withPreflight(plan, { ran: false, results: decideOutcomes(scope, results) });
 }
 

@@ -5,6 +5,7 @@
 // For example, n2 runs a database with one instance. Its restart on a Mac would fail `disruption-budgets`, which the
 // state record stores as the mark `restart:disruption-budgets`. The pull request that raises the version is then red.
 
+import { CHECK_AGAIN } from '#core/diagnosis/cluster/blocked-restarts.js';
 import { byFrontEnd, commandFor, flagOf } from '#core/messages/option-names.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -101,7 +102,7 @@ function selectPlanned<T extends Pick<FailedCheck, 'change' | 'hosts'>>(scope: S
 export function checkForecast(scope: Scope): readonly CheckResult[] {
   const planned = selectPlanned(scope, scope.facts.state.observed.forecast?.failedChecks ?? []);
   return planned.map(({ code, hosts, evidence, fix }) => ({
-    ...createResultBuilder(code as CheckCode)('failure', hosts, evidence, `${fix} Then run this again.`),
+    ...createResultBuilder(code as CheckCode)('failure', hosts, evidence, `${fix} ${CHECK_AGAIN}`),
     namesOverride: true,
   }));
 }

@@ -139,9 +139,9 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   if (versions.every((version) => version === installed)) return result('pass', [name], evidence);
   const minorOf = (version: string): number => parseK3sVersion(version)?.minor ?? Number.NaN;
   const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-  // The first server of an upgrade is ahead of the others in any case, so it may also rejoin on the new release.
-  const { active, target } = currentMaintenance(scope.facts) ?? {};
-  const minLag = active?.host === name && isAmong(installed, target) ? -1 : 0;
+  // The first server of an upgrade is ahead of the others in any case. It may rejoin so, if only its member is at fault.
+  const isUpgraded = isAmong(installed, currentMaintenance(scope.facts)?.target);
+  const minLag = isUpgraded && scope.facts.host(name)?.hasStaleMember ? -1 : 0;
   // A playbook that has missed a server can leave it two minor releases behind. Matching the others is then not enough.
   const isAllowed = lags.some((lag) => lag >= minLag && lag <= maxLag) && !lags.some((lag) => lag < -1);
   // etcd rejects an older member, and a newer one may fail to join (k3s issue 13271).

@@ -106,6 +106,7 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
     'taken-out': host.isTakenOut,
     down: isLeftDown,
     crashing: isLeftDown && host.keepsExiting,
+    'stale-member': host.hasStaleMember,
     unreachable: isUnreachable,
     blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
     unsettled: needsWork || deferred.includes(name) || unverified.includes(name),

@@ -52,7 +52,7 @@ export function findClusterProblems(
     ...checkVersions(facts, evidence),
     ...checkSettings(facts),
   ];
-  const blocked = findBlockedRestarts(facts, problems);
+  const blocked = readings.enabled ? findBlockedRestarts(facts, problems) : [];
   const warnings = blocked.map((found) => warning('preflight', found.hosts, findingToAdvice(found).text));
   const reduce = (problem: Fault): Fault =>
     isHeldBack(facts, problem, blocked) ? { ...problem, advice: withoutRestart(problem.advice) } : problem;

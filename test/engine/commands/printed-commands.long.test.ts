@@ -68,6 +68,7 @@ describe.each([true, false])('a server that is no longer a member after its upgr
     const [owner, options] = [await upgradingOwner({ macs }), losingMembership('mini2')];
     const { apply } = await owner.merge(owner.declare(release), options);
     const reports = [apply, await owner.on.nightly(options), await owner.on.manual({ mode: 'status' }, options)];
+    reports.push(await owner.propose(owner.unrelated));
     const rejoin = { mode: 'rejoin', host: 'mini2' };
     for (const report of reports) {
       expect(readOffers(report)[0]?.forms[0], textOf(report)).toEqual(rejoin);
@@ -80,6 +81,14 @@ describe.each([true, false])('a server that is no longer a member after its upgr
     expect(owner.running()).toEqual(everyNode(release));
     expect((await owner.on.nightly(options)).check.title).toMatch(/^Nothing to do/);
   });
+});
+
+test('a server that is no longer a member after its restart gets a rejoin too', SLOW, async () => {
+  const [owner, options] = [await upgradingOwner(), losingMembership('mini3')];
+  const failed = await owner.on.manual({ mode: 'restart' }, options);
+  const [{ forms }] = readOffers(failed);
+  expect(forms, textOf(failed)).toEqual([{ mode: 'rejoin', host: 'mini3' }, { mode: 'restart' }]);
+  for (const form of forms) expect(isGreen(await owner.on.manual(form, options))).toBe(true);
 });
 
 describe('a version', SLOW, () => {
@@ -105,7 +114,8 @@ describe('a version', SLOW, () => {
   );
 
   test('that is out of reach gets the same next release for servers and agents', async () => {
-    const owner = await upgradingOwner({ setUp: (state) => withVersions(state, 'v1.33.6+k3s1') });
+    const owner = await upgradingOwner();
+    owner.operator.happen(withVersions, 'v1.33.6+k3s1');
     const { apply } = await owner.merge(owner.declare(MINOR));
     expect([...new Set(textOf(apply).match(/Upgrade to v\S+/g))]).toEqual(['Upgrade to v1.33.7+k3s3']);
   });

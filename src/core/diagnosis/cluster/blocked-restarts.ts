@@ -24,18 +24,29 @@ function awaitsRestart(facts: Facts, { code, hosts }: Work): boolean {
     .every((host) => runsOlderVersion(host) && !isHalted(facts, host.declaredVersion));
 }
 
+/** Follows the fix for work that is waiting. The command for that work is advised only once it would pass. */
+export const CHECK_AGAIN = 'After that, run this check again for the next command.';
+
 /** `reported` are the notes or problems that have been found otherwise. */
 export function findBlockedRestarts(facts: Facts, reported: readonly Work[]): readonly ClusterFinding[] {
   const isAutomatic = isUpgradeSettingInEffect(facts.state.desired.cluster);
   const waiting = new Set(reported.filter((each) => awaitsRestart(facts, each)).flatMap(({ hosts }) => hosts));
+  const isWaiting = (hosts: readonly string[]): boolean => hosts.some((name) => waiting.has(name));
   const failures = (facts.state.observed.forecast?.failedChecks ?? []).filter(({ change, hosts }) => {
-    if (change === 'restart') return isAutomatic || hosts.some((name) => waiting.has(name));
+    if (change === 'restart') return isWaiting(hosts) || (isAutomatic && !hosts.every((name) => isPinned(facts, name)));
     return change === 'upgrade' && isAutomatic;
   });
   return [...new Map(failures.map((each) => [each.evidence, each])).values()].map(({ code, hosts, evidence, fix }) => {
-    const cause = `The preflight check ${code} would refuse the next ${isAutomatic ? 'upgrade' : 'restart or upgrade'}.`;
-    return { ...finding(`${cause} ${evidence}`, fix), hosts };
+    const [work, next] = isWaiting(hosts) ? ['restart or upgrade', ` ${CHECK_AGAIN}`] : ['upgrade', ''];
+    return { ...finding(`The preflight check ${code} would refuse the next ${work}. ${evidence}`, fix + next), hosts };
   });
+}
+
+/** An agent that is declared with another version than the servers is left out when theirs is raised. */
+function isPinned(facts: Facts, name: string): boolean {
+  const { role, k3sVersion: own } = facts.host(name)?.host ?? {};
+  const shared = facts.host(facts.state.desired.cluster.servers[0] ?? '')?.host.k3sVersion;
+  return role === 'agent' && own?.text !== shared?.text;
 }
 
 /** Whether one of the `blocked` findings stands in the way of this work. One without a host concerns any upgrade. */

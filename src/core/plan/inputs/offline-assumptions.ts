@@ -176,6 +176,7 @@ function assumeHost(
     token: known(true),
     dataDir: host.dataDir,
     obstacle: null,
+    logsNoMembership: marks.includes('stale-member'),
     installedRelease: marks.includes('crashing') ? installed : undefined,
   };
 }

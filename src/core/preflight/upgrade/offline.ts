@@ -1,15 +1,18 @@
 import { isOlderThan } from '#core/fleet/k3s-version.js';
 import { K3S_SHA256, UPGRADE } from '#core/fleet/variables.js';
 import type { Desired } from '#core/state/desired.js';
+import type { StateRecord } from '#core/state/state-record.js';
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
+import { checkRecord } from '../forecast.js';
 import { checkNodeOperation } from '../restart/node-operations.js';
 import type { Scope } from '../scope.js';
 
 const IF_ALREADY_RUNNING = `If the nodes already run the declared release, set ${UPGRADE}: false in this commit.`;
 
 /** The checks of an upgrade that a pull request can make from its `edit`, so that it fails where its merge would. */
-export function checkUpgradeOffline(scope: Scope, edit: Desired): readonly CheckResult[] {
-  return [...checkNodeOperation(scope), ...checkChecksums(edit)].map(judgeOffline);
+export function checkUpgradeOffline(scope: Scope, edit: Desired, record?: StateRecord): readonly CheckResult[] {
+  const results = [...checkNodeOperation(scope), ...checkChecksums(edit)];
+  return [...results.map((result) => judgeOffline(result, record !== undefined)), ...checkRecord(scope, record)];
 }
 
 /** A bot that raises the version leaves the checksum of the binary as it is, and the upgrade would reject the download. */
@@ -25,11 +28,11 @@ function checkChecksums({ hosts }: Desired): readonly CheckResult[] {
 }
 
 /** An override in the apply would not make an offline plan pass, so none is offered. */
-function judgeOffline(result: CheckResult): CheckResult {
+function judgeOffline(result: CheckResult, hasRecord: boolean): CheckResult {
   if (result.status !== 'failure') return result;
-  // The base commit's version is stale if the nodes have been upgraded by other means.
+  // Without a record, the base commit's version counts. It is stale if the nodes have been upgraded by other means.
   const fix =
-    result.code === 'binary' || `${result.evidence}${result.fix}`.includes(UPGRADE)
+    hasRecord || result.code === 'binary' || `${result.evidence}${result.fix}`.includes(UPGRADE)
       ? result.fix
       : `${result.fix} ${IF_ALREADY_RUNNING}`;
   return { ...result, fix, namesOverride: true };

@@ -57,13 +57,18 @@ export function statusBlocks(
 
 /** The details behind the marks of a state record. The changes that fail for the same cause share a row. */
 export function forecastBlocks({ failedChecks = [] }: RunReport): readonly Block[] {
-  const byCause = Map.groupBy(failedChecks, ({ evidence, fix }) => `${evidence} ${fix}`);
+  // A replacement fails only for a cause that its removal has too.
+  const shown = failedChecks.filter(({ change }) => change !== 'replacement');
+  const byCause = Map.groupBy(shown, ({ evidence, fix }) => `${evidence} ${fix}`);
   const rows = [...byCause].map(([text, group]) => [
+    group[0]?.hosts.join(', ') ?? '',
     [...new Set(group.map(({ change }) => change))].join(', '),
     group[0]?.code ?? '',
     text,
   ]);
-  return rows.length === 0 ? [] : [{ kind: 'table', title: FORECAST_TITLE, head: ['change', 'check', 'cause'], rows }];
+  return rows.length === 0
+    ? []
+    : [{ kind: 'table', title: FORECAST_TITLE, head: ['node', 'change', 'check', 'what the run would say'], rows }];
 }
 
 /** The result, the nodes that the next apply may restart, and the errors of all clusters. */

@@ -115,10 +115,13 @@ function toChoice(choice: string | Item): Item {
 
 function listChoices(report: RunReport, whole: ClusterPlan, invocation?: Invocation): readonly (string | Item)[] {
   if (whole.failedUpgrade !== undefined) return whole.failedUpgrade.choices;
-  // Neither a retry nor a revert helps after a migration to etcd has failed.
+  // Neither a retry nor a revert helps after a migration to etcd has failed, or while a server needs a rejoin.
   const { refusals, remedies } = selectFindings(whole);
-  const wayBackToSqlite = [...refusals, ...remedies].find(({ code }) => code === 'unfinished-migration');
-  if (wayBackToSqlite !== undefined) return [wayBackToSqlite];
+  const repair = [...refusals, ...remedies].find(
+    ({ code, remedy }) =>
+      code === 'unfinished-migration' || (code === 'maintenance-pending' && remedy?.actions[0]?.kind === 'rejoin'),
+  );
+  if (repair !== undefined) return [repair];
 
   // Once an apply has gone on to its upgrade, its own changes are complete, and another command continues the run.
   const plan = whole.parts !== undefined && hasBegunSteps(whole.parts.upgrade) ? whole.parts.upgrade : whole;

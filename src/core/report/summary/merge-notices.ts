@@ -47,16 +47,15 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
   const state = wasTried ? 'whose apply has not succeeded' : 'for which GitHub shows no apply';
   const cause = `That change is from commit ${origin.slice(0, 12)}, ${state}.`;
   if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
+    const headline = 'The apply of this merge would be refused, because it includes an unapplied change.';
     // An apply from a terminal leaves no check run, so a later plan would be refused again.
     const again = byFrontEnd({
       action: 'Then re-run this check.',
       cli: `Once a terminal has applied it, add ${optionValue('base-ref', skippedBase?.slice(0, 12) ?? 'HEAD')} to this command.`,
     });
-    const mayApply = isBaseValid && !retried.some(({ basis }) => basis?.record?.isForecast);
-    return [
-      'The apply of this merge would be refused, because it includes an unapplied change.',
-      `${cause} Revert that commit${mayApply ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
-    ];
+    if (retried.some(({ basis }) => basis?.record?.isForecast))
+      return [headline, `${cause} Fix the cause below, or revert that commit.`];
+    return [headline, `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`];
   }
   if (awaitsReview) {
     const accept = failsForReview(report) ? ', and re-run this check' : ' after the merge';

@@ -371,7 +371,7 @@ export interface ReachedHost {
   /** The release of the k3s binary or image. Set only while k3s keeps exiting. */
   readonly installedRelease?: string | undefined;
   /** The log of its server, whose API does not answer, says that etcd has no member with this name and address. */
-  readonly logsNoMembership?: true;
+  readonly logsNoMembership?: boolean;
 }
 
 export type HostObservation = ReachedHost | Unreachable;

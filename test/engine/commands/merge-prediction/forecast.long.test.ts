@@ -12,7 +12,15 @@ import { powerOff } from '../../../model/events.js';
 import { withMachine } from '../../../model/fleet.js';
 import { HINDRANCES, needLabel, pinDns } from '../../../model/hindering-pods.js';
 import { StatefulPods } from '../../../model/stateful-pods.js';
-import { declaringOwner, isGreen, PATCH, textOf, type UpgradingOwner, upgradingOwner } from '../upgrading-owner.js';
+import {
+  declaringOwner,
+  isGreen,
+  OLD,
+  PATCH,
+  textOf,
+  type UpgradingOwner,
+  upgradingOwner,
+} from '../upgrading-owner.js';
 
 const SLOW = { timeout: 300_000 };
 
@@ -196,8 +204,16 @@ describe('the nightly check', SLOW, () => {
     expect(check.summary + log).not.toContain('culprit');
   });
 
+  test('says nothing of an agent that is held at an older release, and nor does a status while fleet-role is off', async () => {
+    const { owner, on, options } = await withPods('a debugging pod', 'mini5');
+    await owner.merge(() => [owner.declare(PATCH)(), owner.pin(OLD, 'mini5')()], options);
+    expect(checksIn(await on.nightly(options))).toEqual([]);
+    await owner.merge(() => [owner.session.shell('rm -r host_vars'), owner.enable(false)()], options);
+    expect(plainTextOf((await on.manual({ mode: 'status' }, options)).check)).not.toContain('would refuse');
+  });
+
   test('names the obstacle to a manual upgrade only once that is declared', async () => {
-    const [owner, pods] = [await declaringOwner(true, 'v1.34.7+k3s1'), new StatefulPods()];
+    const [owner, pods] = [await declaringOwner(true, OLD), new StatefulPods()];
     pods.database('pg', 'mini2');
     expect(checksIn(await owner.on.nightly(pods.options))).toEqual([]);
     await owner.merge(owner.declare(PATCH), pods.options);

@@ -112,10 +112,10 @@ export function describeUnfinished(
 
 function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: MaintenanceRequest): RecordAdvice {
   const newTarget = findNewTarget(facts, record);
-  const failed = findFailedNode(facts);
-  if (failed?.hasStaleMember && newTarget === null && !record.usesCommand) {
-    const commands = [rejoin(failed.name), resume(record)];
-    const text = `${describeStaleMember(failed)} Run ${quoteCommands(...commands)}.`;
+  const stoppedAt = findFailedNode(facts) ?? facts.host(record.active?.host ?? '');
+  if (stoppedAt?.hasStaleMember && newTarget === null && !record.usesCommand) {
+    const commands = [rejoin(stoppedAt.name), resume(record)];
+    const text = `${describeStaleMember(stoppedAt)} Run ${quoteCommands(...commands)}.`;
     return { text, remedy: orAbandon(record, remedyOf(...commands)) };
   }
   const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
@@ -130,7 +130,6 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
 
   const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
   if (request !== undefined) sentences.push(describeDifference(record, request));
-  const stoppedAt = failed ?? facts.host(record.active?.host ?? '');
   let condition = 'If its run has ended';
   if (stoppedAt?.keepsExiting) condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
   else if (continuesOnApply(facts))

@@ -8,14 +8,15 @@ import { isCommitStale } from '#core/diagnosis/cluster/stale-commit.js';
 import { buildDriftNotes, rateDrift, withBlockedRestarts, withSituation } from '#core/diagnosis/views/drift.js';
 import { NO_BASE, type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
 import { makePlan } from '#core/plan/make-plan.js';
-import { asPlainApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
+import { asPlainApply, type NextApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
 import { listPossibleRestarts } from '#core/plan/next-apply/possible-restarts.js';
 import { type ClusterPlan, findUnconfirmedHosts } from '#core/plan/plan.js';
-import { isUpgradeDue } from '#core/plan/restart/maintenance/after-apply.js';
+import { asUpgradeAfterApply, isUpgradeDue } from '#core/plan/restart/maintenance/after-apply.js';
 import { badReleaseNotes } from '#core/plan/restart/maintenance/bad-release.js';
-import { NOT_RUN } from '#core/preflight/check.js';
+import type { Preflight } from '#core/preflight/check.js';
 import { toFailedCheck } from '#core/preflight/forecast.js';
-import type { ClusterState, Intent } from '#core/state/cluster-state.js';
+import { Scope } from '#core/preflight/scope.js';
+import type { Intent } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
 import type { FailedCheck, FutureChange } from '#core/state/observed/forecast.js';
 import { type Assessment, type AssessOptions, assess, factsOf } from '../assess/assess.js';
@@ -25,7 +26,7 @@ import { findReplacements } from '../lost-hosts/replacements.js';
 import { readDamage } from '../observe/damage.js';
 import { readExitLines } from '../observe/exit-lines.js';
 import { withForecast } from '../preflight/forecast.js';
-import { planApplyWithPreflight } from '../preflight/run-checks.js';
+import { planWithPreflight, runPreflight } from '../preflight/run-checks.js';
 
 type History = Pick<AssessOptions, 'repository' | 'fleets'>;
 
@@ -58,34 +59,43 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   if (badRelease.length > 0)
     plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
 
-  const isUpgradeWaiting = badRelease.length === 0 && isUpgradeDue(factsAtHead);
-  const isWaiting = isUpgradeWaiting || dependsOnNextApply(facts, intent, editedHosts);
+  const isWaiting = isUpgradeDue(factsAtHead) || dependsOnNextApply(facts, intent, editedHosts);
   const apply = isWaiting ? await assessNextApply(first, history, clients) : null;
   let state = await withForecast((apply === null ? factsAtHead : factsOf(apply)).state, clients);
   if (state.observed.forecast !== undefined) clients.onObserved?.(state);
-  if (apply !== null && badRelease.length === 0)
-    state = withFailuresOf(await planApplyWithPreflight(apply, clients), state);
+  let next = apply && planNextApply(apply.input, asPlainApply(state));
+  const failures = apply && next && badRelease.length === 0 ? await checkWaitingWork(apply, next, clients) : [];
+  if (apply !== null && failures.length > 0) {
+    const { failedChecks = [], isSwapping = false } = state.observed.forecast ?? {};
+    const forecast = { failedChecks: [...failures, ...failedChecks], isSwapping };
+    state = { ...state, observed: { ...state.observed, forecast } };
+    next = planNextApply(apply.input, asPlainApply(state));
+  }
   plan = { ...plan, notes: withBlockedRestarts(new Facts(state), plan.notes) };
-  const next = apply && planNextApply(apply.input, asPlainApply(state));
   const situation = next?.situation ?? null;
   if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };
   return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state, next?.simulated) };
 }
 
-/** Work that is waiting has a plan, so all of its checks replace the forecast, including those of the hosts. */
-function withFailuresOf(plan: ClusterPlan, state: ClusterState): ClusterState {
-  const { forecast } = state.observed;
-  if (forecast === undefined) return state;
-  const failuresOf = (change: FutureChange, { results } = NOT_RUN): readonly FailedCheck[] =>
-    results
-      .filter(({ effect, status, code }) => effect === 'blocks' && status === 'failure' && code !== 'membership')
-      .map((result) => toFailedCheck(change, result));
-  const failedChecks = [
-    ...failuresOf('apply', (plan.parts?.apply ?? plan).preflight),
-    ...failuresOf('upgrade', plan.parts?.upgrade.preflight),
-    ...forecast.failedChecks.filter(({ change }) => change === 'restart' || change === 'upgrade'),
-  ];
-  return { ...state, observed: { ...state.observed, forecast: { ...forecast, failedChecks } } };
+/** Work that is waiting has a plan, so it gets all preflight checks, including those of the hosts. */
+async function checkWaitingWork(apply: Assessment, next: NextApply, clients: Clients): Promise<readonly FailedCheck[]> {
+  const facts = factsOf(apply);
+  const { steps, refused: refusals } = next.simulated;
+  if (steps.length > 0)
+    return listFailures(
+      'apply',
+      await runPreflight(new Scope(asPlainApply(facts.state), { steps, refusals }), clients),
+    );
+  if (!isUpgradeDue(facts)) return [];
+  const intent = asUpgradeAfterApply(apply.intent, [facts.state.desired.cluster.name]);
+  return listFailures('upgrade', (await planWithPreflight({ ...apply, intent }, clients)).preflight);
+}
+
+/** The check `membership` only repeats the plan's refusals. */
+function listFailures(change: FutureChange, { results }: Preflight): readonly FailedCheck[] {
+  return results
+    .filter(({ effect, status, code }) => effect === 'blocks' && status === 'failure' && code !== 'membership')
+    .map((result) => toFailedCheck(change, result));
 }
 
 /** The hosts are compared with the applied commit, so it normally does not matter that the head is stale. */

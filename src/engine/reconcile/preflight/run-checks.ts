@@ -2,7 +2,6 @@
 // has their evidence gathered from the hosts and the cluster, and lists the results in the order of the report.
 
 import { forecastUpgrade } from '#core/plan/apply-and-upgrade.js';
-import { joinPlans } from '#core/plan/outline/join-plans.js';
 import { type ClusterPlan, withPreflight } from '#core/plan/plan.js';
 import { asUpgradeAfterApply } from '#core/plan/restart/maintenance/after-apply.js';
 import { checkRelease, spreadsRelease } from '#core/plan/restart/maintenance/bad-release.js';
@@ -38,12 +37,6 @@ export async function planWithPreflight(assessment: Assessment, clients: Clients
   const { input, intent, observed } = assessment;
   const scope = new Scope({ desired: input.desired, intent, observed }, plan);
   return withPreflight(plan, await runPreflight(scope, clients));
-}
-
-/** The same for an apply, together with the upgrade that would end it. */
-export async function planApplyWithPreflight(assessment: Assessment, clients: Clients): Promise<ClusterPlan> {
-  const apply = await planWithPreflight(assessment, clients);
-  return joinPlans(apply, await planUpgradeWithPreflight(assessment, apply, clients));
 }
 
 /** The upgrade that would end `apply`, if any. The hosts can be checked for it only if that apply leaves them as they are. */

@@ -4238,6 +4238,7 @@ function adviseSurplusVoter(facts, host) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   PT: () => (/* binding */ isHeldBack),
+/* harmony export */   gH: () => (/* binding */ CHECK_AGAIN),
 /* harmony export */   oM: () => (/* binding */ findBlockedRestarts),
 /* harmony export */   we: () => (/* binding */ withoutRestart)
 /* harmony export */ });
@@ -4260,18 +4261,25 @@ function awaitsRestart(facts, { code, hosts }) {
         .flatMap((name) => facts.host(name) ?? [])
         .every((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, host.declaredVersion));
 }
+const CHECK_AGAIN = 'After that, run this check again for the next command.';
 function findBlockedRestarts(facts, reported) {
     const isAutomatic = (0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(facts.state.desired.cluster);
     const waiting = new Set(reported.filter((each) => awaitsRestart(facts, each)).flatMap(({ hosts }) => hosts));
+    const isWaiting = (hosts) => hosts.some((name) => waiting.has(name));
     const failures = (facts.state.observed.forecast?.failedChecks ?? []).filter(({ change, hosts }) => {
         if (change === 'restart')
-            return isAutomatic || hosts.some((name) => waiting.has(name));
+            return isWaiting(hosts) || (isAutomatic && !hosts.every((name) => isPinned(facts, name)));
         return change === 'upgrade' && isAutomatic;
     });
     return [...new Map(failures.map((each) => [each.evidence, each])).values()].map(({ code, hosts, evidence, fix }) => {
-        const cause = `The preflight check ${code} would refuse the next ${isAutomatic ? 'upgrade' : 'restart or upgrade'}.`;
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`${cause} ${evidence}`, fix), hosts };
+        const [work, next] = isWaiting(hosts) ? ['restart or upgrade', ` ${CHECK_AGAIN}`] : ['upgrade', ''];
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`The preflight check ${code} would refuse the next ${work}. ${evidence}`, fix + next), hosts };
     });
+}
+function isPinned(facts, name) {
+    const { role, k3sVersion: own } = facts.host(name)?.host ?? {};
+    const shared = facts.host(facts.state.desired.cluster.servers[0] ?? '')?.host.k3sVersion;
+    return role === 'agent' && own?.text !== shared?.text;
 }
 function isHeldBack(facts, work, blocked) {
     const isUpgrade = work.code === 'version-differs' || work.code === 'maintenance-pending';
@@ -14362,11 +14370,10 @@ function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }
     return faults;
 }
 function adviseNextRelease({ version, hasEtcd }, to, context) {
-    const stone = hasEtcd ? listMissedSteppingStones(version, to)[0]?.stone : undefined;
-    const minor = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(version) ?? 0;
-    if (stone !== undefined && stone.minor <= minor + 1)
-        return adviseSteppingStone(stone.text, context);
-    return `Upgrade to v1.${minor + 1} first.`;
+    const next = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(version) ?? 0) + 1;
+    const goal = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorReleaseOf */ .oG)(to) ?? 0) > next ? `v1.${next}.999` : to;
+    const stone = hasEtcd ? listMissedSteppingStones(version, goal)[0]?.stone : undefined;
+    return stone === undefined ? `Upgrade to v1.${next} first.` : adviseSteppingStone(stone.text, context);
 }
 function listMissedSteppingStones(from, to) {
     const [start, end] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(to) ?? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseK3sVersion */ .$t)(`${to}.0`)];
@@ -17074,9 +17081,11 @@ var check = __webpack_require__(7063);
 
 
 
+
 const IF_ALREADY_RUNNING = `If the nodes already run the declared release, set ${variables/* UPGRADE */.XU}: false in this commit.`;
-function checkUpgradeOffline(scope, edit) {
-    return [...(0,node_operations/* checkNodeOperation */.a)(scope), ...checkChecksums(edit)].map(judgeOffline);
+function checkUpgradeOffline(scope, edit, record) {
+    const results = [...(0,node_operations/* checkNodeOperation */.a)(scope), ...checkChecksums(edit)];
+    return [...results.map((result) => judgeOffline(result, record !== undefined)), ...(0,forecast/* checkRecord */.EQ)(scope, record)];
 }
 function checkChecksums({ hosts }) {
     const results = hosts.flatMap(({ host: { name, runtime, k3sVersion: declared }, before }) => {
@@ -17090,10 +17099,10 @@ function checkChecksums({ hosts }) {
     });
     return (0,check/* mergeByEvidence */.Jr)(results);
 }
-function judgeOffline(result) {
+function judgeOffline(result, hasRecord) {
     if (result.status !== 'failure')
         return result;
-    const fix = result.code === 'binary' || `${result.evidence}${result.fix}`.includes(variables/* UPGRADE */.XU)
+    const fix = hasRecord || result.code === 'binary' || `${result.evidence}${result.fix}`.includes(variables/* UPGRADE */.XU)
         ? result.fix
         : `${result.fix} ${IF_ALREADY_RUNNING}`;
     return { ...result, fix, namesOverride: true };
@@ -17160,9 +17169,7 @@ function forecastUpgrade(input, intent, observed, apply) {
         return null;
     const plan = (0,make_plan/* makePlan */.Cs)({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
     const scope = new preflight_scope/* Scope */.HG(state, plan);
-    const results = isOffline
-        ? [...checkUpgradeOffline(scope, input.desired), ...(0,forecast/* checkRecord */.EQ)(scope, input.recorded)]
-        : (0,node_operations/* checkNodeOperation */.a)(scope);
+    const results = isOffline ? checkUpgradeOffline(scope, input.desired, input.recorded) : (0,node_operations/* checkNodeOperation */.a)(scope);
     return (0,plan_plan/* withPreflight */.yi)(plan, { ran: false, results: (0,evaluate/* decideOutcomes */.M)(scope, results) });
 }
 function settle(end, input) {
@@ -19063,6 +19070,7 @@ function assumeHost({ host, before }, { isEtcd, isManaged, rollsOut }, { install
         token: (0,known/* known */.eO)(true),
         dataDir: host.dataDir,
         obstacle: null,
+        logsNoMembership: marks.includes('stale-member'),
         installedRelease: marks.includes('crashing') ? installed : undefined,
     };
 }
@@ -25664,10 +25672,10 @@ function describeUnfinished(facts, record, request) {
 }
 function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
-    const failed = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .findFailedNode */ .zu)(facts);
-    if (failed?.hasStaleMember && newTarget === null && !record.usesCommand) {
-        const commands = [(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(failed.name), resume(record)];
-        const text = `${(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStaleMember */ .nc)(failed)} Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
+    const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
+    if (stoppedAt?.hasStaleMember && newTarget === null && !record.usesCommand) {
+        const commands = [(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(stoppedAt.name), resume(record)];
+        const text = `${(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStaleMember */ .nc)(stoppedAt)} Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
         return { text, remedy: orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands)) };
     }
     const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
@@ -25682,7 +25690,6 @@ function adviseOnRecord(facts, record, request) {
     const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
     if (request !== undefined)
         sentences.push(describeDifference(record, request));
-    const stoppedAt = failed ?? facts.host(record.active?.host ?? '');
     let condition = 'If its run has ended';
     if (stoppedAt?.keepsExiting)
         condition = `Once you have fixed the error in the k3s log of ${stoppedAt.name}`;
@@ -27671,12 +27678,14 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   kG: () => (/* binding */ checkForecast),
 /* harmony export */   lJ: () => (/* binding */ selectLasting)
 /* harmony export */ });
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58581);
-/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56120);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
-/* harmony import */ var _pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33668);
+/* harmony import */ var _core_diagnosis_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80189);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
+/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58581);
+/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56120);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(7063);
+/* harmony import */ var _pods_workloads_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(33668);
+
 
 
 
@@ -27688,8 +27697,8 @@ function roleChangeFrom(role) {
     return role === 'server' ? 'demotion' : 'promotion';
 }
 function forecastPods(facts, observed, now) {
-    const workloads = (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutVoteOnly */ .T7)(observed);
-    const check = (change, nodes, others = []) => selectLasting(facts, change, (0,_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .checkWorkloads */ .h)(workloads, nodes, { ...facts.state.intent, now }, others));
+    const workloads = (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutVoteOnly */ .T7)(observed);
+    const check = (change, nodes, others = []) => selectLasting(facts, change, (0,_pods_workloads_js__WEBPACK_IMPORTED_MODULE_5__/* .checkWorkloads */ .h)(workloads, nodes, { ...facts.state.intent, now }, others));
     const disrupt = (host, drain = host.drainAction) => {
         return { ...drain, host: host.name, node: nodeOf(host), isDrained: host.isInService, isRemoved: false };
     };
@@ -27697,17 +27706,20 @@ function forecastPods(facts, observed, now) {
     const working = hosts.filter(({ isInService }) => isInService);
     const restarts = working.map((host) => disrupt(host, host.drainForRestart));
     const servers = hosts.filter(({ runningRole }) => runningRole === 'server');
-    const serverTaints = (servers[0]?.node?.taints ?? []).filter((taint) => servers.every(({ node }) => (0,_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .includesTaint */ .yU)(node?.taints, taint)));
+    const serverTaints = (servers[0]?.node?.taints ?? []).filter((taint) => servers.every(({ node }) => (0,_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .includesTaint */ .yU)(node?.taints, taint)));
     const demotions = servers.map((host) => nodeOf(host)).flatMap((node) => toAgent(node, serverTaints));
     const promotions = working.filter((host) => !servers.includes(host)).map((host) => toServer(nodeOf(host)));
     const ofNode = (host) => {
+        const removed = [{ ...disrupt(host), isRemoved: true }];
+        const ofRemoval = check('removal', removed);
+        if (ofRemoval.length === 0)
+            return [];
         const [node, isServer] = [nodeOf(host), servers.includes(host)];
         const others = isServer ? promotions : demotions;
         const own = isServer ? toAgent(node, serverTaints) : [toServer(node), { node, add: serverTaints, remove: [] }];
-        const removed = [{ ...disrupt(host), isRemoved: true }];
         return [
             ...(host.isInService ? check(roleChangeFrom(host.runningRole), [disrupt(host)], [...own, ...others]) : []),
-            ...check('removal', removed),
+            ...ofRemoval,
             ...check('replacement', removed, [{ node: 'a new node', role: isServer ? 'server' : 'agent' }, ...others]),
         ];
     };
@@ -27725,7 +27737,7 @@ function selectLasting({ state }, change, results) {
         .map((result) => toFailedCheck(change, result));
 }
 function toFailedCheck(change, { code, hosts, evidence, fix }) {
-    return { change, code, hosts, evidence, fix: (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .omitOverride */ .gr)(fix ?? '') };
+    return { change, code, hosts, evidence, fix: (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .omitOverride */ .gr)(fix ?? '') };
 }
 function selectPlanned(scope, failures) {
     if (failures.length === 0 || scope.changing.length === 0)
@@ -27745,7 +27757,7 @@ function selectPlanned(scope, failures) {
 function checkForecast(scope) {
     const planned = selectPlanned(scope, scope.facts.state.observed.forecast?.failedChecks ?? []);
     return planned.map(({ code, hosts, evidence, fix }) => ({
-        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)(code)('failure', hosts, evidence, `${fix} Then run this again.`),
+        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)(code)('failure', hosts, evidence, `${fix} ${_core_diagnosis_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_0__/* .CHECK_AGAIN */ .gH}`),
         namesOverride: true,
     }));
 }
@@ -27761,14 +27773,14 @@ function checkRecord(scope, record) {
         .map((mark) => mark.split(':'))
         .map(([change, code]) => ({ change: change, code, hosts: [name] })));
     const planned = selectPlanned(scope, marked);
-    const details = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
-        action: `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}, and open "${FORECAST_TITLE}" in its report`,
-        cli: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('plan', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .flagOf */ .iP)('observe')),
+    const details = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
+        action: `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}, and open "${FORECAST_TITLE}" in its report`,
+        cli: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('plan', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('observe')),
     });
     const fix = `To see what it is and what to change, run ${details}.`;
-    return _check_js__WEBPACK_IMPORTED_MODULE_3__/* .CHECK_CODES */ .uF.flatMap((code) => {
+    return _check_js__WEBPACK_IMPORTED_MODULE_4__/* .CHECK_CODES */ .uF.flatMap((code) => {
         const hosts = planned.flatMap((each) => (each.code === code ? each.hosts : []));
-        const evidence = MARKED_CAUSES[code]?.((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)) ?? `The cause is on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)}.`;
+        const evidence = MARKED_CAUSES[code]?.((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts)) ?? `The cause is on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts)}.`;
         const result = { code, status: 'failure', hosts, evidence, fix, namesOverride: true, isRecorded: true };
         return hosts.length === 0 ? [] : result;
     });
@@ -27902,8 +27914,8 @@ function compareWithServers(scope, probes, installation) {
         return result('pass', [name], evidence);
     const minorOf = (version) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-    const { active, target } = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(scope.facts) ?? {};
-    const minLag = active?.host === name && (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(installed, target) ? -1 : 0;
+    const isUpgraded = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_3__/* .isAmong */ .FB)(installed, (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMaintenance */ .hy)(scope.facts)?.target);
+    const minLag = isUpgraded && scope.facts.host(name)?.hasStaleMember ? -1 : 0;
     const isAllowed = lags.some((lag) => lag >= minLag && lag <= maxLag) && !lags.some((lag) => lag < -1);
     const joinsEtcd = scope.joining.some((host) => host.name === name);
     const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => (0,_core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .haveDifferentEtcdMinors */ .Yn)(version, installed));
@@ -28000,6 +28012,8 @@ var scheduling = __webpack_require__(38846);
 var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/text/sentences.js
 var sentences = __webpack_require__(84957);
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
 // EXTERNAL MODULE: ./lib/core/operations/step.js
 var step = __webpack_require__(79098);
 // EXTERNAL MODULE: ./lib/core/state/pods/dns.js
@@ -28014,13 +28028,17 @@ var node_changes = __webpack_require__(39316);
 
 
 
+
 const ENDS_ALL_PODS = { waits: false, pods: 'must-leave', overrides: step/* DRAIN_CHECKS */.rm };
-function buildDisruptions(workloads, targets, changes, waits, now) {
-    const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(workloads.runners.kind === 'known' ? workloads.runners.value : []);
-    const clusterPods = (0,known/* valueOr */.dd)(workloads.pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
+const indexPods = (0,memoize/* memoize */.B)((pods) => {
+    const clusterPods = (0,known/* valueOr */.dd)(pods, []).filter((pod) => !(0,pods_workloads/* isFinished */.$g)(pod));
     const controllerOf = ({ namespace, controller }) => `${namespace} ${controller?.kind} ${controller?.name}`;
     const byController = Map.groupBy(clusterPods, controllerOf);
-    const replicasOf = (pod) => (pod.controller && byController.get(controllerOf(pod))) ?? [pod];
+    return { clusterPods, replicasOf: (pod) => (pod.controller && byController.get(controllerOf(pod))) ?? [pod] };
+});
+function buildDisruptions(workloads, targets, changes, waits, now) {
+    const isRunner = (0,pods_workloads/* createRunnerTest */.zA)(workloads.runners.kind === 'known' ? workloads.runners.value : []);
+    const { clusterPods, replicasOf } = indexPods(workloads.pods);
     const nodes = (0,known/* valueOr */.dd)(workloads.nodes, []);
     const budgets = (0,known/* valueOr */.dd)(workloads.budgets, []);
     const removedNodes = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
@@ -30166,13 +30184,17 @@ function statusBlocks(status, withSymptoms, mayRestart) {
     return status.clusters.length === 1 ? sections : [...(0,_block_js__WEBPACK_IMPORTED_MODULE_5__/* .textBlocks */ .IH)([statusTitle(status)]), ...sections];
 }
 function forecastBlocks({ failedChecks = [] }) {
-    const byCause = Map.groupBy(failedChecks, ({ evidence, fix }) => `${evidence} ${fix}`);
+    const shown = failedChecks.filter(({ change }) => change !== 'replacement');
+    const byCause = Map.groupBy(shown, ({ evidence, fix }) => `${evidence} ${fix}`);
     const rows = [...byCause].map(([text, group]) => [
+        group[0]?.hosts.join(', ') ?? '',
         [...new Set(group.map(({ change }) => change))].join(', '),
         group[0]?.code ?? '',
         text,
     ]);
-    return rows.length === 0 ? [] : [{ kind: 'table', title: _core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_1__/* .FORECAST_TITLE */ .NI, head: ['change', 'check', 'cause'], rows }];
+    return rows.length === 0
+        ? []
+        : [{ kind: 'table', title: _core_preflight_forecast_js__WEBPACK_IMPORTED_MODULE_1__/* .FORECAST_TITLE */ .NI, head: ['node', 'change', 'check', 'what the run would say'], rows }];
 }
 function statusEnding(status, mayRestart) {
     const restarts = (0,_summary_next_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .describeNextRestarts */ .J)([...(mayRestart?.values() ?? [])].flat());
@@ -32221,9 +32243,9 @@ function listChoices(report, whole, invocation) {
     if (whole.failedUpgrade !== undefined)
         return whole.failedUpgrade.choices;
     const { refusals, remedies } = (0,select_findings/* selectFindings */.RN)(whole);
-    const wayBackToSqlite = [...refusals, ...remedies].find(({ code }) => code === 'unfinished-migration');
-    if (wayBackToSqlite !== undefined)
-        return [wayBackToSqlite];
+    const repair = [...refusals, ...remedies].find(({ code, remedy }) => code === 'unfinished-migration' || (code === 'maintenance-pending' && remedy?.actions[0]?.kind === 'rejoin'));
+    if (repair !== undefined)
+        return [repair];
     const plan = whole.parts !== undefined && (0,plan_plan/* hasBegunSteps */.XS)(whole.parts.upgrade) ? whole.parts.upgrade : whole;
     if (plan.steps.some(({ action, state, isRollback }) => action === 'end-maintenance' && state === 'done' && !isRollback))
         return [`Nothing is left to resume. Check the result with ${(0,option_names/* commandFor */.Fw)('status')}.`];
@@ -32309,15 +32331,14 @@ function describeUnapplied(report) {
     const state = wasTried ? 'whose apply has not succeeded' : 'for which GitHub shows no apply';
     const cause = `That change is from commit ${origin.slice(0, 12)}, ${state}.`;
     if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
+        const headline = 'The apply of this merge would be refused, because it includes an unapplied change.';
         const again = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
             action: 'Then re-run this check.',
             cli: `Once a terminal has applied it, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('base-ref', skippedBase?.slice(0, 12) ?? 'HEAD')} to this command.`,
         });
-        const mayApply = isBaseValid && !retried.some(({ basis }) => basis?.record?.isForecast);
-        return [
-            'The apply of this merge would be refused, because it includes an unapplied change.',
-            `${cause} Revert that commit${mayApply ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
-        ];
+        if (retried.some(({ basis }) => basis?.record?.isForecast))
+            return [headline, `${cause} Fix the cause below, or revert that commit.`];
+        return [headline, `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`];
     }
     if (awaitsReview) {
         const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .failsForReview */ .Ro)(report) ? ', and re-run this check' : ' after the merge';
@@ -37409,13 +37430,14 @@ function whyNotPlaceable(pod, node, residents = [], volumes = []) {
     return scarce === undefined ? null : `short of ${scarce}`;
 }
 const NAMED_NODES = 3;
+const groupByNode = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize */ .B)((pods) => Map.groupBy(pods, ({ node }) => node));
 class Placement {
     nodes;
     #residents;
     #volumes;
     constructor(nodes, pods, volumes) {
         this.nodes = nodes;
-        this.#residents = Map.groupBy(pods, ({ node }) => node);
+        this.#residents = new Map(groupByNode(pods));
         this.#volumes = volumes;
     }
     nodeFor(pod) {
@@ -38155,6 +38177,7 @@ function testMarks(facts, host, hasBlocker) {
         'taken-out': host.isTakenOut,
         down: isLeftDown,
         crashing: isLeftDown && host.keepsExiting,
+        'stale-member': host.hasStaleMember,
         unreachable: isUnreachable,
         blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
         unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
@@ -53381,7 +53404,7 @@ var plan_inputs = __webpack_require__(52394);
 // EXTERNAL MODULE: ./lib/core/plan/next-apply/possible-restarts.js
 var possible_restarts = __webpack_require__(81042);
 // EXTERNAL MODULE: ./lib/core/preflight/forecast.js
-var preflight_forecast = __webpack_require__(43974);
+var forecast = __webpack_require__(43974);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(51549);
 // EXTERNAL MODULE: ./lib/engine/reconcile/lost-hosts/replacements.js
@@ -53391,7 +53414,7 @@ var damage = __webpack_require__(47869);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/exit-lines.js
 var exit_lines = __webpack_require__(85330);
 // EXTERNAL MODULE: ./lib/engine/reconcile/preflight/forecast.js
-var forecast = __webpack_require__(96176);
+var preflight_forecast = __webpack_require__(96176);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/drift/check-drift.js
 
 
@@ -53435,34 +53458,39 @@ async function checkDrift(first, history, clients) {
     const badRelease = (0,bad_release/* badReleaseNotes */.qL)(factsAtHead, await (0,damage/* readDamage */.S)(factsAtHead, clients));
     if (badRelease.length > 0)
         plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
-    const isUpgradeWaiting = badRelease.length === 0 && (0,after_apply/* isUpgradeDue */.nc)(factsAtHead);
-    const isWaiting = isUpgradeWaiting || dependsOnNextApply(facts, intent, editedHosts);
+    const isWaiting = (0,after_apply/* isUpgradeDue */.nc)(factsAtHead) || dependsOnNextApply(facts, intent, editedHosts);
     const apply = isWaiting ? await assessNextApply(first, history, clients) : null;
-    let state = await (0,forecast/* withForecast */.K)((apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply)).state, clients);
+    let state = await (0,preflight_forecast/* withForecast */.K)((apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply)).state, clients);
     if (state.observed.forecast !== undefined)
         clients.onObserved?.(state);
-    if (apply !== null && badRelease.length === 0)
-        state = withFailuresOf(await (0,run_checks/* planApplyWithPreflight */.Pb)(apply, clients), state);
+    let next = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
+    const failures = apply && next && badRelease.length === 0 ? await checkWaitingWork(apply, next, clients) : [];
+    if (apply !== null && failures.length > 0) {
+        const { failedChecks = [], isSwapping = false } = state.observed.forecast ?? {};
+        const forecast = { failedChecks: [...failures, ...failedChecks], isSwapping };
+        state = { ...state, observed: { ...state.observed, forecast } };
+        next = (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
+    }
     plan = { ...plan, notes: (0,drift/* withBlockedRestarts */.lR)(new state_facts/* Facts */.A(state), plan.notes) };
-    const next = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
     const situation = next?.situation ?? null;
     if (situation !== null)
         plan = { ...plan, ...(0,drift/* withSituation */.NB)(plan, situation), situation };
     return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan), mayRestart: (0,possible_restarts/* listPossibleRestarts */.O)(state, next?.simulated) };
 }
-function withFailuresOf(plan, state) {
-    const { forecast } = state.observed;
-    if (forecast === undefined)
-        return state;
-    const failuresOf = (change, { results } = check/* NOT_RUN */.OG) => results
+async function checkWaitingWork(apply, next, clients) {
+    const facts = (0,assess/* factsOf */.xS)(apply);
+    const { steps, refused: refusals } = next.simulated;
+    if (steps.length > 0)
+        return listFailures('apply', await (0,run_checks/* runPreflight */.hg)(new preflight_scope/* Scope */.HG((0,plan_next_apply/* asPlainApply */.nH)(facts.state), { steps, refusals }), clients));
+    if (!(0,after_apply/* isUpgradeDue */.nc)(facts))
+        return [];
+    const intent = (0,after_apply/* asUpgradeAfterApply */.VY)(apply.intent, [facts.state.desired.cluster.name]);
+    return listFailures('upgrade', (await (0,run_checks/* planWithPreflight */.PT)({ ...apply, intent }, clients)).preflight);
+}
+function listFailures(change, { results }) {
+    return results
         .filter(({ effect, status, code }) => effect === 'blocks' && status === 'failure' && code !== 'membership')
-        .map((result) => (0,preflight_forecast/* toFailedCheck */.Zf)(change, result));
-    const failedChecks = [
-        ...failuresOf('apply', (plan.parts?.apply ?? plan).preflight),
-        ...failuresOf('upgrade', plan.parts?.upgrade.preflight),
-        ...forecast.failedChecks.filter(({ change }) => change === 'restart' || change === 'upgrade'),
-    ];
-    return { ...state, observed: { ...state.observed, forecast: { ...forecast, failedChecks } } };
+        .map((result) => (0,forecast/* toFailedCheck */.Zf)(change, result));
 }
 function planDifferences({ input, intent, observed }) {
     const plan = (0,make_plan/* makePlan */.Cs)(input, { ...intent, allowRollback: true }, observed);
@@ -53777,14 +53805,19 @@ async function explain(context) {
 
 
 
+
 async function plan(context) {
     if (!context.event.contactsHosts)
         return (0,plan_merge/* planMerge */.Y)(context);
     const report = await context.io.during('Checking the hosts', () => (0,clients/* withClients */.B)(context, async (access) => {
         const assessments = await access.assessAll();
-        return measureAndPlan(context, access, assessments, run_checks/* planApplyWithPreflight */.Pb);
+        return measureAndPlan(context, access, assessments, planObserved);
     }));
     return { ...report, merge: await (0,plan_merge/* readMerge */.h)(context) };
+}
+async function planObserved(assessment, clients) {
+    const apply = await (0,run_checks/* planWithPreflight */.PT)(assessment, clients);
+    return (0,join_plans/* joinPlans */.x)(apply, await (0,run_checks/* planUpgradeWithPreflight */.Dl)(assessment, apply, clients));
 }
 
 // EXTERNAL MODULE: ./lib/core/plan/inputs/former-hosts.js
@@ -56492,15 +56525,25 @@ async function readDamage(facts, { cluster }) {
 /* harmony export */   q: () => (/* binding */ readExitLines)
 /* harmony export */ });
 /* harmony import */ var _adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31823);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
-/* harmony import */ var _clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25417);
+/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94834);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19209);
+/* harmony import */ var _clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25417);
 
 
 
+
+const logsOfRun = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((_) => new Map());
+async function readLog(host, service, { hosts }) {
+    const [logs, key] = [logsOfRun(hosts.log), `${host.name} ${service?.instance} ${service?.restarts}`];
+    const lines = logs.get(key) ?? (await hosts.log(host, service?.name ?? ''));
+    if (service?.isCrashLooping)
+        logs.set(key, lines);
+    return lines;
+}
 async function readExitLines({ hosts }, clients) {
     const exiting = hosts.filter(({ keepsExiting }) => keepsExiting);
-    const entries = await (0,_clients_js__WEBPACK_IMPORTED_MODULE_1__/* .hostLimit */ .e)(clients).map(exiting, async (each) => {
-        const lines = await clients.hosts.log(each.host, each.service(each.host.role)?.name ?? '');
+    const entries = await (0,_clients_js__WEBPACK_IMPORTED_MODULE_2__/* .hostLimit */ .e)(clients).map(exiting, async (each) => {
+        const lines = await readLog(each.host, each.service(each.host.role), clients);
         return [each.name, (0,_adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__/* .findLikeliestLine */ .O4)(lines)];
     });
     return new Map(entries);
@@ -56510,14 +56553,14 @@ async function withMembershipLogs(contacted, { hosts, servers }, clients) {
     if (!contacted.some(answers))
         return hosts;
     const inspected = new Map(hosts);
-    await (0,_clients_js__WEBPACK_IMPORTED_MODULE_1__/* .hostLimit */ .e)(clients).map(contacted, async (host) => {
+    await (0,_clients_js__WEBPACK_IMPORTED_MODULE_2__/* .hostLimit */ .e)(clients).map(contacted, async (host) => {
         const own = hosts.get(host.name);
         if (host.role !== 'server' || answers(host) || own?.kind !== 'reached')
             return;
-        const server = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(own.services, null)?.server;
+        const server = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_3__/* .valueOr */ .dd)(own.services, null)?.server;
         if (server?.state !== 'running' && server?.state !== 'starting')
             return;
-        const lines = await clients.hosts.log(host, server.name);
+        const lines = await readLog(host, server, clients);
         if (lines.some((line) => _adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_MEMBERSHIP */ .VH.test(line)))
             inspected.set(host.name, { ...own, logsNoMembership: true });
     });
@@ -57059,7 +57102,6 @@ async function forecastStorage(facts, workloads, clients) {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   P3: () => (/* binding */ isFullyBlocked),
-  Pb: () => (/* binding */ planApplyWithPreflight),
   Dl: () => (/* binding */ planUpgradeWithPreflight),
   PT: () => (/* binding */ planWithPreflight),
   tF: () => (/* binding */ recheckLosses),
@@ -57069,8 +57111,6 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/core/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(90727);
-// EXTERNAL MODULE: ./lib/core/plan/outline/join-plans.js
-var join_plans = __webpack_require__(60813);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js
 var plan_plan = __webpack_require__(74940);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/after-apply.js
@@ -57579,7 +57619,6 @@ var preflight_volumes = __webpack_require__(91302);
 
 
 
-
 async function planWithPreflight(assessment, clients) {
     const plan = (0,assess/* planAssessed */.nZ)(assessment);
     if (!plan.cluster.valid)
@@ -57587,10 +57626,6 @@ async function planWithPreflight(assessment, clients) {
     const { input, intent, observed } = assessment;
     const scope = new preflight_scope/* Scope */.HG({ desired: input.desired, intent, observed }, plan);
     return (0,plan_plan/* withPreflight */.yi)(plan, await runPreflight(scope, clients));
-}
-async function planApplyWithPreflight(assessment, clients) {
-    const apply = await planWithPreflight(assessment, clients);
-    return (0,join_plans/* joinPlans */.x)(apply, await planUpgradeWithPreflight(assessment, apply, clients));
 }
 async function planUpgradeWithPreflight(assessment, apply, clients) {
     const { input, intent, observed } = assessment;
@@ -58183,7 +58218,7 @@ function findClusterProblems(facts, readings, evidence) {
         ...checkVersions(facts, evidence),
         ...checkSettings(facts),
     ];
-    const blocked = (0,blocked_restarts/* findBlockedRestarts */.oM)(facts, problems);
+    const blocked = readings.enabled ? (0,blocked_restarts/* findBlockedRestarts */.oM)(facts, problems) : [];
     const warnings = blocked.map((found) => (0,fault/* warning */.$e)('preflight', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text));
     const reduce = (problem) => (0,blocked_restarts/* isHeldBack */.PT)(facts, problem, blocked) ? { ...problem, advice: (0,blocked_restarts/* withoutRestart */.we)(problem.advice) } : problem;
     return [...warnings, ...problems.map(reduce)];

@@ -113,10 +113,11 @@ export function checkUpgradePath(
 
 /** Several rules may forbid a path, and each has a release of its own in mind. Only the first can be installed next. */
 function adviseNextRelease({ version, hasEtcd }: Start, to: string, context: PathContext): string {
-  const stone = hasEtcd ? listMissedSteppingStones(version, to)[0]?.stone : undefined;
-  const minor = minorReleaseOf(version) ?? 0;
-  if (stone !== undefined && stone.minor <= minor + 1) return adviseSteppingStone(stone.text, context);
-  return `Upgrade to v1.${minor + 1} first.`;
+  const next = (minorReleaseOf(version) ?? 0) + 1;
+  // Of the next minor release, an operator picks the latest patch, which may itself need a stepping stone.
+  const goal = (minorReleaseOf(to) ?? 0) > next ? `v1.${next}.999` : to;
+  const stone = hasEtcd ? listMissedSteppingStones(version, goal)[0]?.stone : undefined;
+  return stone === undefined ? `Upgrade to v1.${next} first.` : adviseSteppingStone(stone.text, context);
 }
 
 /** The boundaries that the path crosses too early, oldest first. */

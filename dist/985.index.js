@@ -52154,7 +52154,7 @@ async function recordOutcome(run) {
         await recordPendingWork(run, (0,pending_work/* workAfterPartialRun */.GM)(view.facts(), outcome.failedHosts));
     }
 }
-async function observeFinalState({ view, options }) {
+async function observeFinalState({ view, options }, workloads) {
     if (options.onObserved === undefined)
         return;
     const { desired, observed } = view.state;
@@ -52162,7 +52162,7 @@ async function observeFinalState({ view, options }) {
     const last = mayRead
         ? await (0,observe_cluster/* observe */.l)(desired, options, observed, observed.hosts)
         : { ...observed, servers: new Map() };
-    options.onObserved({ ...view.state, observed: last });
+    options.onObserved({ ...view.state, observed: { ...last, workloads } });
 }
 async function checkReplicationAfterReset({ view, outcome, options }) {
     const { recoveries, apiServers } = view.facts().members;
@@ -52738,14 +52738,15 @@ async function noteRemainingWork(run) {
     const { view, steps, outcome, preflight, notes, options } = run;
     const facts = view.facts();
     const expected = listExpectedTaints(run);
-    const observe = () => options.cluster.observeWorkloads(facts.members.apiServers);
-    const workloads = expected.size > 0 && outcome.allowed.continues && facts.members.isApiUp ? await observe() : null;
-    if (workloads !== null)
-        notes.push(...(0,taints/* gainedTaintNotes */.kG)(workloads, expected));
+    let workloads;
+    const observe = async () => (workloads ??= await options.cluster.observeWorkloads(facts.members.apiServers));
+    if (expected.size > 0 && outcome.allowed.continues && facts.members.isApiUp)
+        notes.push(...(0,taints/* gainedTaintNotes */.kG)(await observe(), expected));
     if (outcome.ending !== 'finished')
-        return;
+        return workloads;
     notes.push(...(0,former_servers/* leftoverKeysNotes */.re)(view.start.facts, steps.started));
-    notes.push(...(await checkForUnschedulablePods(facts, preflight.latest, async () => workloads ?? observe())));
+    notes.push(...(await checkForUnschedulablePods(facts, preflight.latest, observe)));
+    return workloads;
 }
 function listExpectedTaints({ view, steps, taintsAtDrain }) {
     const [start, end] = [view.start.facts, view.facts()];
@@ -52821,17 +52822,19 @@ function collectNotes({ steps, view, notes }) {
 const REFUSAL_POLL_MILLISECONDS = 5000;
 async function applyCluster(first, options) {
     const run = createRun(first, options, (change) => reportProgress(run, change));
+    let workloads;
     let plan;
     try {
         const formerAgents = listRunningAgents(run);
         run.outcome.refusals = await converge(run);
         const failedUpgrade = await finish(run, formerAgents);
+        workloads = await noteRemainingWork(run);
         plan = buildFinalPlan(run, failedUpgrade);
     }
     finally {
         await releaseLock(run);
     }
-    await observeFinalState(run);
+    await observeFinalState(run, workloads);
     return { plan, failures: run.outcome.failures };
 }
 async function converge(run) {
@@ -52946,7 +52949,6 @@ async function finish(run, formerAgents) {
         noteNodeStates(run);
     if (outcome.ending === 'finished')
         await closeBaseline(run);
-    await noteRemainingWork(run);
     return failed;
 }
 
@@ -57067,7 +57069,7 @@ async function withForecast(state, clients) {
         return state;
     const { cluster } = (0,_status_shared_queries_js__WEBPACK_IMPORTED_MODULE_5__/* .withSharedQueries */ .EF)(clients, facts);
     const [workloads, { upgrades }, lock] = await Promise.all([
-        cluster.observeWorkloads(apiServers),
+        state.observed.workloads ?? cluster.observeWorkloads(apiServers),
         cluster.probe(apiServers),
         apiServers.some(_core_fleet_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_0__/* .takesPartInController */ .hU) ? cluster.lockState(apiServers) : null,
     ]);

@@ -1,4 +1,5 @@
 import type { Action } from '#core/operations/step.js';
+import type { Workloads } from '../pods/workloads.js';
 import type { MemberActivity, ServerObservation } from './cluster.js';
 import type { Forecast } from './forecast.js';
 import type { HostObservation } from './host.js';
@@ -29,6 +30,8 @@ export interface Observation {
   readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
   /** By inventory name, the log line that best explains why k3s keeps exiting. Only status and drift read it. */
   readonly exitLines?: ReadonlyMap<string, string | undefined>;
+  /** Set at the end of a run that has listed the pods after its last step, so that the forecast need not. */
+  readonly workloads?: Workloads | undefined;
   /** Read by a status, by a drift check and for a state record. */
   readonly forecast?: Forecast | undefined;
   /**

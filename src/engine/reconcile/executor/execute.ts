@@ -31,6 +31,7 @@ import { findUnfinishedUpgrade, hasReleaseFailed } from '#core/plan/restart/main
 import { planRound } from '#core/plan/simulate-run.js';
 import { Scope } from '#core/preflight/scope.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
+import type { Workloads } from '#core/state/pods/workloads.js';
 import type { Assessment } from '../assess/assess.js';
 import type { ApplyOptions, ApplyResult } from './apply-options.js';
 import { closeBaseline } from './close-baseline.js';
@@ -52,17 +53,19 @@ const REFUSAL_POLL_MILLISECONDS = 5000;
 /** Brings one cluster to its desired state, starting from the observation in `first`. */
 export async function applyCluster(first: Assessment, options: ApplyOptions): Promise<ApplyResult> {
   const run = createRun(first, options, (change) => reportProgress(run, change));
+  let workloads: Workloads | undefined;
   let plan: ApplyResult['plan'];
   try {
     // A rollback needs to know which hosts were agents before the first step.
     const formerAgents = listRunningAgents(run);
     run.outcome.refusals = await converge(run);
     const failedUpgrade = await finish(run, formerAgents);
+    workloads = await noteRemainingWork(run);
     plan = buildFinalPlan(run, failedUpgrade);
   } finally {
     await releaseLock(run);
   }
-  await observeFinalState(run);
+  await observeFinalState(run, workloads);
   return { plan, failures: run.outcome.failures };
 }
 
@@ -209,6 +212,5 @@ async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise
   if (outcome.allowed.continues && outcome.ending !== 'finished') await recordHaltedUpgrade(run, failed);
   if (view.policy.describesNodes && outcome.ending !== 'finished') noteNodeStates(run);
   if (outcome.ending === 'finished') await closeBaseline(run);
-  await noteRemainingWork(run);
   return failed;
 }

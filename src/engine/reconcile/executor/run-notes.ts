@@ -81,18 +81,21 @@ function isMaintenanceProgress({ code }: Note): boolean {
 
 /**
  * Names what is left to the operator: the restarted nodes that take no pods and, after a run that finished, the keys on
- * former servers and the pods without a node.
+ * former servers and the pods without a node. Returns the workloads if it has read them.
  */
-export async function noteRemainingWork(run: ClusterRun): Promise<void> {
+export async function noteRemainingWork(run: ClusterRun): Promise<Workloads | undefined> {
   const { view, steps, outcome, preflight, notes, options } = run;
   const facts = view.facts();
   const expected = listExpectedTaints(run);
-  const observe = (): Promise<Workloads> => options.cluster.observeWorkloads(facts.members.apiServers);
-  const workloads = expected.size > 0 && outcome.allowed.continues && facts.members.isApiUp ? await observe() : null;
-  if (workloads !== null) notes.push(...gainedTaintNotes(workloads, expected));
-  if (outcome.ending !== 'finished') return;
+  let workloads: Workloads | undefined;
+  const observe = async (): Promise<Workloads> =>
+    (workloads ??= await options.cluster.observeWorkloads(facts.members.apiServers));
+  if (expected.size > 0 && outcome.allowed.continues && facts.members.isApiUp)
+    notes.push(...gainedTaintNotes(await observe(), expected));
+  if (outcome.ending !== 'finished') return workloads;
   notes.push(...leftoverKeysNotes(view.start.facts, steps.started));
-  notes.push(...(await checkForUnschedulablePods(facts, preflight.latest, async () => workloads ?? observe())));
+  notes.push(...(await checkForUnschedulablePods(facts, preflight.latest, observe)));
+  return workloads;
 }
 
 /** For each node that the run has returned to service: its taints before the drain, and those that the run has added. */

@@ -11,6 +11,7 @@ import { unguardedServers } from '#core/plan/plan.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import { storedWork } from '#core/state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '#core/state/observed/last-applied-record.js';
+import type { Workloads } from '#core/state/pods/workloads.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { findFailedNode, formatHalted } from '#core/state/upgrade/progress.js';
 import { observe } from '../observe/observe-cluster.js';
@@ -36,14 +37,14 @@ export async function recordOutcome(run: ClusterRun): Promise<void> {
  * The last writes of a run follow its last observation, so the API is read once more for the state record. A cancelled
  * job has no time for that, and passes on a state in which nothing is known about the cluster.
  */
-export async function observeFinalState({ view, options }: ClusterRun): Promise<void> {
+export async function observeFinalState({ view, options }: ClusterRun, workloads?: Workloads): Promise<void> {
   if (options.onObserved === undefined) return;
   const { desired, observed } = view.state;
   const mayRead = !options.signal.aborted && view.facts().members.isApiUp;
   const last = mayRead
     ? await observe(desired, options, observed, observed.hosts)
     : { ...observed, servers: new Map() };
-  options.onObserved({ ...view.state, observed: last });
+  options.onObserved({ ...view.state, observed: { ...last, workloads } });
 }
 
 /** A server can diverge whenever it joins after a recovery has reset the cluster, so every later run checks. */

@@ -18,7 +18,7 @@ export async function withForecast(state: ClusterState, clients: Clients): Promi
   if (!isApiUp || !state.desired.cluster.valid) return state;
   const { cluster } = withSharedQueries(clients, facts);
   const [workloads, { upgrades }, lock] = await Promise.all([
-    cluster.observeWorkloads(apiServers),
+    state.observed.workloads ?? cluster.observeWorkloads(apiServers),
     cluster.probe(apiServers),
     apiServers.some(takesPartInController) ? cluster.lockState(apiServers) : null,
   ]);

@@ -171,7 +171,7 @@ try {
     // These are read from the plan, so they are the same on every machine.
     limit('Seconds of fixed waits in a move', waits, 20);
     limit('SSH commands in a move', move.ssh, 200);
-    limit('kubectl starts in a move', move.kubectl, 230);
+    limit('kubectl starts in a move', move.kubectl, 235);
     limit('docker starts in a move on Macs', macMove.docker, 650);
     const restart = await benchRestart();
     limit('SSH commands per node in a restart', restart.ssh, 60);

@@ -50,7 +50,9 @@ interface Offer {
 
 /** Each sentence that names manual runs, or a release for the whole cluster, is one offer. */
 function readOffers(job: Job): readonly Offer[] {
+  // The warnings repeat the advice of a check that the owner has chosen to ignore.
   return textOf(job)
+    .split('**Preflight warnings**')[0]
     .split(/(?<=[.:])\s+(?=[A-Z(-])/)
     .flatMap((sentence): Offer | [] => {
       const runs = sentence.matchAll(/(?:(\S+: \S+) in the workflow's form|the workflow) \((.*?)\)/g);
@@ -153,7 +155,7 @@ const stories = fc.record({
   ),
   release: fc.constantFrom(PATCH, PATCH, MINOR, NEXT_MINOR),
   fault: fc.constantFrom('none', 'membership', 'crash', 'revert'),
-  reader: fc.constantFrom('merge', 'merge', 'nightly', 'status'),
+  reader: fc.constantFrom('merge', 'upgrade', 'nightly', 'nightly', 'status'),
   picks: fc.array(fc.nat(11), { minLength: 8, maxLength: 8 }),
 });
 
@@ -175,9 +177,13 @@ test.each(seeds)('each printed command ends green or names a new cause: seed %i'
 
   let report: Job = await merge(story.release);
   if (story.fault === 'revert') report = await merge(OLD);
+  // A later report that sends the owner back into this refusal has named no new cause either.
+  const causes = [causeOf(report)];
+  if (story.reader === 'upgrade') report = await owner.on.manual({ mode: 'upgrade' }, options);
   if (story.reader === 'nightly') report = await owner.on.nightly(options);
   if (story.reader === 'status') report = await owner.on.manual({ mode: 'status' }, options);
-  const [history, causes] = [[JSON.stringify(story), textOf(report)], [causeOf(report)]];
+  const history = [JSON.stringify(story), textOf(report)];
+  causes.push(causeOf(report));
   for (const pick of story.picks) {
     const offers = readOffers(report);
     if (offers.length === 0) return;

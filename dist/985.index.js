@@ -6252,10 +6252,10 @@ const datastoreLost = (facts, host) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   D1: () => (/* binding */ starting),
 /* harmony export */   GJ: () => (/* binding */ learner),
+/* harmony export */   VL: () => (/* binding */ adviseRejoinBefore),
 /* harmony export */   Xs: () => (/* binding */ apiNotReady),
 /* harmony export */   YA: () => (/* binding */ crashLooping),
 /* harmony export */   ce: () => (/* binding */ stopped),
-/* harmony export */   nc: () => (/* binding */ describeStaleMember),
 /* harmony export */   um: () => (/* binding */ notVoter),
 /* harmony export */   xM: () => (/* binding */ nodeNotReady)
 /* harmony export */ });
@@ -6275,6 +6275,9 @@ const datastoreLost = (facts, host) => {
 
 const mayRejoin = (host) => host.isMember && !host.isHealthyVoter;
 const describeStaleMember = ({ name }) => `k3s logs that ${name} is no longer an etcd member, as happens when its address changes.`;
+function adviseRejoinBefore(resume, host) {
+    return `${describeStaleMember(host)} Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .rejoin */ .AH)(host.name), resume)}.`;
+}
 function referToLog(host, cause, text) {
     if (host.hasStaleMember)
         return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`${cause} ${describeStaleMember(host)}`, 'To replace its member, run:', (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .rejoin */ .AH)(host.name));
@@ -24932,7 +24935,7 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
     let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
     if (host.hasStaleMember)
-        choices = [`${(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_0__/* .describeStaleMember */ .nc)(host)} Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(host.name), command)}.`];
+        choices = [(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseRejoinBefore */ .VL)(command, host)];
     if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_10__/* .isStoppedByTaint */ .$P)(plan))
         choices = [retry];
     if (kind === 'downgrade')
@@ -25674,9 +25677,8 @@ function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
     const stoppedAt = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
     if (stoppedAt?.hasStaleMember && newTarget === null && !record.usesCommand) {
-        const commands = [(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(stoppedAt.name), resume(record)];
-        const text = `${(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStaleMember */ .nc)(stoppedAt)} Run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
-        return { text, remedy: orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands)) };
+        const remedy = orAbandon(record, (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(stoppedAt.name), resume(record)));
+        return { text: (0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseRejoinBefore */ .VL)(resume(record), stoppedAt), remedy };
     }
     const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
     if (reverted !== null)
@@ -55023,8 +55025,9 @@ function isBehindBase({ desired }, { nodes, halted }) {
     return desired.hosts.some(({ host, before }) => {
         const merged = before?.k3sVersion?.text ?? '';
         const running = nodes.get(host.name)?.release ?? '';
-        const faults = (0,upgrade_path/* checkUpgradePath */.Au)(running, merged, desired.cluster.datastore === 'etcd');
-        return host.role === 'server' && (0,k3s_version/* isOlderThan */.UM)(running, merged) && faults.length === 0 && !(0,last_applied_record/* isAmong */.FB)(merged, halted);
+        if (host.role !== 'server' || !(0,k3s_version/* isOlderThan */.UM)(running, merged) || (0,last_applied_record/* isAmong */.FB)(merged, halted))
+            return false;
+        return (0,upgrade_path/* checkUpgradePath */.Au)(running, merged, desired.cluster.datastore === 'etcd').length === 0;
     });
 }
 function listFaultyHosts(record) {
@@ -56535,7 +56538,7 @@ async function readDamage(facts, { cluster }) {
 
 
 const logsOfRun = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)((_) => new Map());
-async function readLog(host, service, { hosts }) {
+async function readServiceLog(host, service, { hosts }) {
     const [logs, key] = [logsOfRun(hosts.log), `${host.name} ${service?.instance} ${service?.restarts}`];
     const lines = logs.get(key) ?? (await hosts.log(host, service?.name ?? ''));
     if (service?.isCrashLooping)
@@ -56545,7 +56548,7 @@ async function readLog(host, service, { hosts }) {
 async function readExitLines({ hosts }, clients) {
     const exiting = hosts.filter(({ keepsExiting }) => keepsExiting);
     const entries = await (0,_clients_js__WEBPACK_IMPORTED_MODULE_2__/* .hostLimit */ .e)(clients).map(exiting, async (each) => {
-        const lines = await readLog(each.host, each.service(each.host.role), clients);
+        const lines = await readServiceLog(each.host, each.service(each.host.role), clients);
         return [each.name, (0,_adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__/* .findLikeliestLine */ .O4)(lines)];
     });
     return new Map(entries);
@@ -56562,7 +56565,7 @@ async function withMembershipLogs(contacted, { hosts, servers }, clients) {
         const server = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_3__/* .valueOr */ .dd)(own.services, null)?.server;
         if (server?.state !== 'running' && server?.state !== 'starting')
             return;
-        const lines = await readLog(host, server, clients);
+        const lines = await readServiceLog(host, server, clients);
         if (lines.some((line) => _adapters_hosts_probes_logs_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_MEMBERSHIP */ .VH.test(line)))
             inspected.set(host.name, { ...own, logsNoMembership: true });
     });

@@ -85,8 +85,8 @@ function isBehindBase({ desired }: PlanInput, { nodes, halted }: StateRecord): b
   return desired.hosts.some(({ host, before }) => {
     const merged = before?.k3sVersion?.text ?? '';
     const running = nodes.get(host.name)?.release ?? '';
-    const faults = checkUpgradePath(running, merged, desired.cluster.datastore === 'etcd');
-    return host.role === 'server' && isOlderThan(running, merged) && faults.length === 0 && !isAmong(merged, halted);
+    if (host.role !== 'server' || !isOlderThan(running, merged) || isAmong(merged, halted)) return false;
+    return checkUpgradePath(running, merged, desired.cluster.datastore === 'etcd').length === 0;
   });
 }
 

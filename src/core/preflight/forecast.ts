@@ -48,7 +48,8 @@ export function forecastPods(facts: Facts, observed: Workloads, now: number): re
   const ofNode = (host: HostFacts): readonly FailedCheck[] => {
     const removed = [{ ...disrupt(host), isRemoved: true }];
     const ofRemoval = check('removal', removed);
-    // Each check reads the pods of the whole cluster. Pods that can do without their node can do with any change of it.
+    // Each check reads the pods of the whole cluster, so it is slow. If even the node's removal passes, so do its other
+    // changes.
     if (ofRemoval.length === 0) return [];
     const [node, isServer] = [nodeOf(host), servers.includes(host)];
     const others = isServer ? promotions : demotions;

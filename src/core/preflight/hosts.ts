@@ -139,7 +139,8 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   if (versions.every((version) => version === installed)) return result('pass', [name], evidence);
   const minorOf = (version: string): number => parseK3sVersion(version)?.minor ?? Number.NaN;
   const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-  // The first server of an upgrade is ahead of the others in any case. It may rejoin so, if only its member is at fault.
+  // The first server of a minor upgrade runs a newer release than the others in any case. If only its etcd member is
+  // at fault, it may therefore rejoin on that release.
   const isUpgraded = isAmong(installed, currentMaintenance(scope.facts)?.target);
   const minLag = isUpgraded && scope.facts.host(name)?.hasStaleMember ? -1 : 0;
   // A playbook that has missed a server can leave it two minor releases behind. Matching the others is then not enough.

@@ -1,5 +1,5 @@
 import { advise, withFallback } from '#core/operations/advice.js';
-import { APPLY, quoteCommands, rejoin } from '#core/operations/remedy.js';
+import { APPLY, type MaintenanceCommand, quoteCommands, rejoin } from '#core/operations/remedy.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { listTriedReleases } from '#core/state/upgrade/progress.js';
 import { quoteLogLine } from '#core/text/code-spans.js';
@@ -11,8 +11,13 @@ import { suggestFailedUpgrade } from '../outage/lost-quorum.js';
 
 const mayRejoin = (host: HostFacts): boolean => host.isMember && !host.isHealthyVoter;
 
-export const describeStaleMember = ({ name }: HostFacts): string =>
+const describeStaleMember = ({ name }: HostFacts): string =>
   `k3s logs that ${name} is no longer an etcd member, as happens when its address changes.`;
+
+/** The advice for a restart or an upgrade that has stopped at a server with a stale member. `resume` continues it. */
+export function adviseRejoinBefore(resume: MaintenanceCommand, host: HostFacts): string {
+  return `${describeStaleMember(host)} Run ${quoteCommands(rejoin(host.name), resume)}.`;
+}
 
 /**
  * A finding whose fix is to read the log. Some errors of a server, such as a damaged database, cannot be fixed, so the

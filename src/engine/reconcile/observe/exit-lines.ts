@@ -10,7 +10,11 @@ import { type Clients, hostLimit } from '../clients.js';
 const logsOfRun = memoize((_: Clients['hosts']['log']) => new Map<string, readonly string[]>());
 
 /** A k3s that keeps exiting has logged its cause already, so a run reads that log once for each of its starts. */
-async function readLog(host: Host, service: ServiceObservation | null, { hosts }: Clients): Promise<readonly string[]> {
+async function readServiceLog(
+  host: Host,
+  service: ServiceObservation | null,
+  { hosts }: Clients,
+): Promise<readonly string[]> {
   const [logs, key] = [logsOfRun(hosts.log), `${host.name} ${service?.instance} ${service?.restarts}`];
   const lines = logs.get(key) ?? (await hosts.log(host, service?.name ?? ''));
   if (service?.isCrashLooping) logs.set(key, lines);
@@ -21,7 +25,7 @@ async function readLog(host: Host, service: ServiceObservation | null, { hosts }
 export async function readExitLines({ hosts }: Facts, clients: Clients): Promise<Map<string, string | undefined>> {
   const exiting = hosts.filter(({ keepsExiting }) => keepsExiting);
   const entries = await hostLimit(clients).map(exiting, async (each) => {
-    const lines = await readLog(each.host, each.service(each.host.role), clients);
+    const lines = await readServiceLog(each.host, each.service(each.host.role), clients);
     return [each.name, findLikeliestLine(lines)] as const;
   });
   return new Map(entries);
@@ -42,7 +46,7 @@ export async function withMembershipLogs(
     if (host.role !== 'server' || answers(host) || own?.kind !== 'reached') return;
     const server = valueOr(own.services, null)?.server;
     if (server?.state !== 'running' && server?.state !== 'starting') return;
-    const lines = await readLog(host, server, clients);
+    const lines = await readServiceLog(host, server, clients);
     if (lines.some((line) => NO_MEMBERSHIP.test(line))) inspected.set(host.name, { ...own, logsNoMembership: true });
   });
   return inspected;

@@ -42,7 +42,10 @@ export function withSharedProbes(clients: Clients, { members }: Facts, scopes: r
   return { ...clients, hosts: { ...clients.hosts, probe: once(probeForAllPlans, ({ name }, _request) => name) } };
 }
 
-/** Measuring a volume visits every file, which takes minutes in a large cache. Neither a rating nor a forecast waits that long. */
+/**
+ * Measuring a volume visits every file, which takes minutes in a large cache. Neither a rating nor a forecast waits that
+ * long.
+ */
 export function withBriefMeasuring(clients: Clients): Clients {
   const inspectStorage: Clients['hosts']['inspectStorage'] = (host, request) =>
     clients.hosts.inspectStorage(host, { ...request, isBrief: true });

@@ -32,7 +32,10 @@ import { describeUnfinished } from './unfinished.js';
 
 const UPGRADE = { kind: 'maintenance', mode: 'upgrade' } as const;
 
-/** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with, a record to finish or a version to refuse. */
+/**
+ * Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with, a record to finish or a version to
+ * refuse.
+ */
 export function isUpgradeDue(facts: Facts): boolean {
   if (!isUpgradeSettingInEffect(facts.state.desired.cluster)) return false;
   if (hasUnfinishedUpgrade(facts) || checkRevert(facts).length > 0) return true;
@@ -41,8 +44,9 @@ export function isUpgradeDue(facts: Facts): boolean {
 }
 
 /**
- * After the revert of a finished minor upgrade, no run can install the declared release. The next playbook run would, on
- * a datastore that it may not read. A terminal only warns of that, but nobody reads the warnings of a merge.
+ * After the revert of a finished minor upgrade, no run can install the declared release. The next playbook run would
+ * install it, although it may be unable to read the datastore. A merge is unattended, so it fails, and so does its
+ * offline plan. An apply from a terminal succeeds, because the operator reads its report.
  */
 function checkRevert(facts: Facts): readonly Refusal[] {
   const { observed, intent } = facts.state;

@@ -1,10 +1,10 @@
-import { describeStaleMember } from '#core/diagnosis/host/service.js';
+import { adviseRejoinBefore } from '#core/diagnosis/host/service.js';
 import { isOlderThan, oldestOf } from '#core/fleet/k3s-version.js';
 import { BACKUPS, PUT_BACK_GUIDE } from '#core/fleet/upgrade/upgrade-path.js';
 import { manualLink } from '#core/messages/manual.js';
 import { byFrontEnd } from '#core/messages/option-names.js';
 import type { Note } from '#core/operations/refusal.js';
-import { MANUAL, type MaintenanceCommand, quoteCommands, rejoin } from '#core/operations/remedy.js';
+import { MANUAL, type MaintenanceCommand, quoteCommands } from '#core/operations/remedy.js';
 import type { WayBack } from '#core/operations/restart-record.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
@@ -62,7 +62,7 @@ export function withFailedUpgrade(
   const fault = describeFaultOfHost(host, upgrade.release, previous);
   const kind = isOlderThan(upgrade.release, previous ?? '') ? ('downgrade' as const) : ('upgrade' as const);
   let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
-  if (host.hasStaleMember) choices = [`${describeStaleMember(host)} Run ${quoteCommands(rejoin(host.name), command)}.`];
+  if (host.hasStaleMember) choices = [adviseRejoinBefore(command, host)];
   if (isStoppedByTaint(plan)) choices = [retry];
   // The older release is the way back itself, and no apply continues a downgrade.
   if (kind === 'downgrade') choices = [`To retry, fix that and run ${quoteCommands(command)}.`];

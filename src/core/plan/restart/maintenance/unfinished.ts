@@ -1,5 +1,5 @@
 import { connectionFixOf } from '#core/diagnosis/host/access.js';
-import { describeStaleMember } from '#core/diagnosis/host/service.js';
+import { adviseRejoinBefore } from '#core/diagnosis/host/service.js';
 import { withArticle } from '#core/fleet/fleet.js';
 import { isOlderThan } from '#core/fleet/k3s-version.js';
 import { VOTE_ONLY } from '#core/fleet/tools/collection.js';
@@ -114,9 +114,8 @@ function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: Maint
   const newTarget = findNewTarget(facts, record);
   const stoppedAt = findFailedNode(facts) ?? facts.host(record.active?.host ?? '');
   if (stoppedAt?.hasStaleMember && newTarget === null && !record.usesCommand) {
-    const commands = [rejoin(stoppedAt.name), resume(record)];
-    const text = `${describeStaleMember(stoppedAt)} Run ${quoteCommands(...commands)}.`;
-    return { text, remedy: orAbandon(record, remedyOf(...commands)) };
+    const remedy = orAbandon(record, remedyOf(rejoin(stoppedAt.name), resume(record)));
+    return { text: adviseRejoinBefore(resume(record), stoppedAt), remedy };
   }
   const reverted = newTarget === null || record.usesCommand ? null : adviseOnRevertedFix(facts, record);
   if (reverted !== null) return reverted;
@@ -278,7 +277,7 @@ export function maintenanceNotes(facts: Facts): readonly (Note & { readonly reme
 export function checkRejoinAfterUpgrade(facts: Facts, host: HostFacts | undefined): readonly Refusal[] {
   const record = currentMaintenance(facts);
   if (record === null || host === undefined || findUnstartedRelease(facts, host) === null) return [];
-  // The release has got as far as to ask etcd for its members.
+  // k3s has started far enough to compare itself with the member list, so the release is not the cause.
   if (host.hasStaleMember) return [];
   const notice = describeUnfinished(facts, record);
   const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;

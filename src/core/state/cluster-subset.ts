@@ -25,7 +25,9 @@ export function buildSubset(whole: Facts, hosts: readonly HostFacts[], servers: 
   for (const { name, observation } of hosts) if (observation !== null) observations.set(name, observation);
   const nodes = new Map(nodesWithoutHost(whole));
   for (const { host, node } of hosts) if (node !== null) nodes.set(host.nodeName ?? '', node);
-  const done = hosts.flatMap(({ doneSteps }) => doneSteps);
+  // Without a finished step, the planner would take the run for a new one. The first step may be another host's.
+  const first = observed.done.slice(0, 1).filter(({ host }) => !names.includes(host));
+  const done = [...first, ...hosts.flatMap(({ doneSteps }) => doneSteps)];
   return {
     intent,
     desired: { ...desired, hosts: hostsNamed(desired.hosts, names) },

@@ -52,6 +52,9 @@ export const CRITICAL_FLAG_NAMES: readonly string[] = [
   'disable',
 ];
 
+/** These shape the pods' network or the stored secrets, so even an only server cannot change them by a restart. */
+export const NEEDS_MIGRATION = /^(?:cluster-|service-cidr|flannel-|secrets-encryption)/;
+
 const BOOLEAN = /^(?:true|t|1|false|f|0)$/i;
 /** Anything else, such as `$CIDR`, is resolved by a shell or by Compose. */
 const LITERAL = /^[\w.:/, -]*$/;
@@ -77,6 +80,12 @@ export function criticalFlagsOf(flags: readonly Flag[]): CriticalFlags {
     if (!LITERAL.test(value)) critical.delete(flag === 'disable' ? NO_SERVICELB : flag);
   }
   return Object.fromEntries(critical);
+}
+
+/** The critical flags that a text names, such as a template that cannot be evaluated. */
+export function listCriticalFlagsIn(text: string): readonly string[] {
+  const words = new Set(text.match(/[a-z][a-z\d-]*/g));
+  return Object.keys(criticalFlagsOf([])).filter((name) => name.split('=').every((word) => words.has(word)));
 }
 
 /** k3s parses addresses and ranges, so `FD00:0::/56` equals `fd00::/56`, and `10.42.0.1/16` equals `10.42.0.0/16`. */

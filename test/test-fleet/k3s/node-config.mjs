@@ -7,9 +7,9 @@ import { MERGED_ARGUMENTS, NODE, optionList } from './settings.mjs';
 /** The word after one of these is masked (isSecret in pkg/nodeconfig). */
 const SECRET = /^(?:-t|--(?:token|agent-token|datastore-endpoint|etcd-s3-(?:access|secret)-key|vpn-auth))$/;
 
-/** Any word that starts with two hyphens is split at its first "=", even if it is another flag's value. */
+/** Any word that starts with a hyphen is split at its first "=", even if it is another flag's value (k3s v1.37.4). */
 function listPublishedWords() {
-  const words = MERGED_ARGUMENTS.flatMap((word) => /^(--[^=]*)=(.*)$/s.exec(word)?.slice(1) ?? word);
+  const words = MERGED_ARGUMENTS.flatMap((word) => /^(-[^=]*)=(.*)$/s.exec(word)?.slice(1) ?? word);
   return words.map((word, index) => (SECRET.test(words[index - 1]) ? '********' : word));
 }
 

@@ -85,7 +85,7 @@ function findVpnSettings(settings: string): NodeObservation['vpn'] {
 
 /**
  * Reads the annotation `k3s.io/node-args`. k3s lists a flag and its value as separate words, as in
- * `["agent", "--node-label", "disk=ssd"]`, but leaves `-v=2` whole. Undefined if the text is malformed.
+ * `["agent", "--node-label", "disk=ssd"]`. Older releases leave `-v=2` whole. Undefined if the text is malformed.
  */
 export function parseNodeArgs(text: string | null): readonly Flag[] | undefined {
   const words = parseWords(text);
@@ -114,10 +114,11 @@ function parseWords(text: string | null): readonly string[] | undefined {
 }
 
 /** The value of a flag, given the two words after it. */
-function readValue(flag: string, next = '-', afterNext?: string): string {
-  if (!/^-(?!\d)/.test(next)) return next;
+function readValue(flag: string, next = '-', afterNext = '-'): string {
+  const isFlag = (word: string): boolean => /^-(?!\d)/.test(word);
+  if (!isFlag(next)) return next;
   // Another flag follows, or nothing does, so this one is boolean.
   if (!flag.endsWith('-arg')) return 'true';
   // The value in `--kubelet-arg --max-pods=250` looks like a flag itself, so k3s may have split it at the "=" too.
-  return next.includes('=') ? next : `${next}=${afterNext}`;
+  return next.includes('=') || isFlag(afterNext) ? next : `${next}=${afterNext}`;
 }

@@ -1,7 +1,8 @@
 // Only the provisioning tool writes k3s's settings to a host. An edit of one therefore needs no step, but the report
 // must not say that there is nothing to do.
 
-import { type Value, Vaulted } from '#core/inventory/value.js';
+import type { Variable } from '#core/inventory/inventory.js';
+import { Vaulted } from '#core/inventory/value.js';
 import type { Warning } from '#core/messages/problem.js';
 import { formatList } from '#core/text/lists.js';
 import {
@@ -12,6 +13,7 @@ import {
   normalizeFlags,
   placeOf,
 } from '../compare-flags.js';
+import { listCriticalFlagsIn } from '../critical-flags.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { hasFlag, replaces } from '../node-flags.js';
 import { adviseOnSettings } from '../tools/advice.js';
@@ -22,13 +24,18 @@ import type { Edit } from './edit.js';
 
 /** Playbooks keep further settings of k3s in variables with such names, whose values fleet-role does not read. */
 const UNREAD_SETTINGS =
-  /^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface)$/;
+  /^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries|extra_service_envs|k3s_service_env_vars|flannel_iface)$/;
 
 /** The words in the name of such a variable by which it does not concern a role. */
 const OF_OTHER_ROLE = { server: /agent|worker/, agent: /server|master|etcd/ };
 
 /** The collection passes `disable-network-policy` to its servers unless this variable is true. */
 const NETWORK_POLICY = `${PREFIX}network_policy_enforced`;
+
+/** k3s-ansible makes k3s's data directory a link to this one. */
+const DATA_DIRECTORY = 'k3s_server_location';
+
+const IS_OFF = /^(?:null|"?false"?)$/i;
 
 interface SettingEdit {
   readonly host: string;
@@ -38,6 +45,7 @@ interface SettingEdit {
   readonly critical: readonly string[];
   readonly changesTaint: boolean;
   readonly removesLabel: boolean;
+  readonly movesData: boolean;
 }
 
 /** One warning for all hosts that keep their role. It names no value, which may be a secret. */
@@ -57,6 +65,8 @@ export function settingEdits(edit: Edit): readonly Warning[] {
     );
   if (edits.some(({ removesLabel }) => removesLabel))
     sentences.push('k3s never removes a label from a Node, so remove it with kubectl label too.');
+  if (edits.some(({ movesData }) => movesData))
+    sentences.push('k3s would start with an empty data directory, so revert that edit unless you have moved the data.');
   const isDetectable = edits.every((each) => each.isDetectable);
   const critical = edits.flatMap((each) => each.critical);
   sentences.push(adviseOnSettings(edit.after, { isDetectable, critical, awaitsApply: true }));
@@ -71,14 +81,22 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   const changed = [...after.filter((each) => !hasFlag(before, each)), ...removed].filter(
     ({ flag }) => !MANAGED_FLAGS.includes(flag),
   );
-  // The text of a template that only Ansible can evaluate stays the same when a variable in it is edited.
-  const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
   const names = [...new Set([...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)])];
-  const isEdited = (name: string): boolean =>
-    textOf(edit.baseInventory.valuesOf(old.name, name)[0]?.written) !==
-    textOf(edit.inventory.valuesOf(host.name, name)[0]?.written);
-  const isUnread = (name: string): boolean =>
-    UNREAD_SETTINGS.test(name) ? !OF_OTHER_ROLE[host.role].test(name) : mayBeK3sSetting(name, host);
+  const textsOf = (name: string): readonly string[] =>
+    [edit.baseInventory.valuesOf(old.name, name), edit.inventory.valuesOf(host.name, name)].map(textOf);
+  const isEdited = (name: string): boolean => new Set(textsOf(name)).size > 1;
+  // The text of a template that only Ansible can evaluate stays the same when a variable in it is edited.
+  const templates = [...after, ...removed]
+    .filter(({ isKnown }) => !isKnown)
+    .map((flag) => ({ flag, uses: listVariablesIn(flag.value, names, textsOf) }))
+    .filter(({ flag, uses }) => changed.includes(flag) || uses.some(isEdited));
+  const isUnread = (name: string): boolean => {
+    if (name === DATA_DIRECTORY) return host.tool === 'k3s-ansible';
+    // techno-tim writes its registries only while they are switched on.
+    if (name === 'custom_registries_yaml') return textsOf('custom_registries').some((text) => !IS_OFF.test(text));
+    return UNREAD_SETTINGS.test(name) ? !OF_OTHER_ROLE[host.role].test(name) : mayBeK3sSetting(name, host);
+  };
+  const inTemplates = templates.flatMap(({ uses }) => uses);
   const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
   const variables = [...changed.map(({ variable }) => variable), ...unread];
   // These lists leave out fleet-role's override, which an apply installs and removes itself.
@@ -86,7 +104,12 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   if (variables.length === 0) return [];
   const flags = changed.map(({ flag }) => flag);
   const written = before.map((each) => ({ ...each, place: placeOf(each) }));
-  const critical = [...listCriticalChanges(flags, after, before.filter(isComparable))];
+  // An edited template may change every critical flag that it, or a variable in it, spells out.
+  const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]);
+  const critical = [
+    ...listCriticalChanges(flags, after, before.filter(isComparable)),
+    ...listCriticalFlagsIn(inDoubt.join()),
+  ];
   if (unread.includes(NETWORK_POLICY)) critical.push('disable-network-policy');
   return [
     {
@@ -96,11 +119,27 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
       critical: host.role === 'server' ? critical : [],
       changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
+      movesData: flags.includes('data-dir') || unread.includes(DATA_DIRECTORY),
     },
   ];
 }
 
-/** As JSON, all inline Vault values look the same. */
-function textOf(written: Value = null): string {
+/** Those of `names` on which a template depends, directly or through another variable. */
+function listVariablesIn(
+  template: string,
+  names: readonly string[],
+  textsOf: (name: string) => readonly string[],
+): readonly string[] {
+  const namesIn = (text: string): readonly string[] =>
+    (text.match(/\w+/g) ?? []).filter((word) => names.includes(word));
+  const found = new Set(namesIn(template));
+  // The loop also visits the names that it adds.
+  for (const name of found) for (const next of textsOf(name).flatMap(namesIn)) found.add(next);
+  return [...found];
+}
+
+/** The assignment that takes effect. As JSON, all inline Vault values would look the same. */
+function textOf(assignments: readonly Variable[]): string {
+  const written = assignments[0]?.written ?? null;
   return written instanceof Vaulted ? written.envelope : JSON.stringify(written);
 }

@@ -2,6 +2,7 @@ import { manualLink } from '#core/messages/manual.js';
 import { bareOption, byFrontEnd, commandFor, flagOf, optionNamed } from '#core/messages/option-names.js';
 import { quoteWords } from '#core/text/quoting.js';
 import { capitalize } from '#core/text/sentences.js';
+import { NEEDS_MIGRATION } from '../critical-flags.js';
 import type { Cluster, Host } from '../fleet.js';
 import { OLDEST_SUPPORTED } from '../k3s-version.js';
 import { formatFlags } from '../node-flags.js';
@@ -73,10 +74,11 @@ interface SettingChange {
 /** How to bring a k3s setting to the nodes. */
 export function adviseOnSettings(cluster: Cluster, { isDetectable, critical, awaitsApply }: SettingChange): string {
   const shared = manualLink('docs/guide/run-your-playbook.md#flags-that-servers-share');
-  const caution =
-    critical.length > 0
-      ? `All servers must agree on ${formatFlags(critical)}. Go on only if ${shared} allows that change. `
-      : '';
+  const [flags, risk] =
+    cluster.servers.length > 1
+      ? [critical, 'All servers must agree on']
+      : [critical.filter((name) => NEEDS_MIGRATION.test(name)), 'A restart cannot migrate the cluster to a new'];
+  const caution = flags.length > 0 ? `${risk} ${formatFlags(flags)}. Go on only if ${shared} allows that change. ` : '';
   const run = isDetectable
     ? `${commandFor('restart', flagOf('only-outdated'))} with your playbook as its ${bareOption('command')}`
     : 'your playbook on one drained node at a time';

@@ -63,10 +63,61 @@ test.each([
 test.each([
   [{}, ofAgents('--node-taint gpu=true:NoSchedule'), /kubectl taint/],
   [ofAgents('--node-label a=1,b=2'), ofAgents('--node-label a=1'), /kubectl label/],
+  [{}, { all: { k3s_server_location: '/srv/k3s' } }, /empty data directory, so revert/],
+  [{}, ofAgents('--data-dir /srv/k3s'), /empty data directory, so revert/],
   [{}, ofServers('--disable servicelb'), /All servers must agree on --disable=servicelb/],
   [{}, ofServers('--cluster-cidr 10.52.0.0/16'), /All servers must agree on --cluster-cidr\./],
 ])('the edit from %j to %j needs more than a restart', (before, after, caution) => {
   expect(warningOf('k3s-ansible', before, after).message).toMatch(caution);
+});
+
+describe('behind a template that needs Ansible', () => {
+  const BLOCK = '{% if cni is defined %} --flannel-backend=none --cluster-cidr={{ pods }} {% endif %} --debug';
+  const FILTER = "{{ flags | map('trim') | zip([]) | join(' ') }}";
+  const edit = (args: string, before: object, after: object) =>
+    warningOf('techno-tim', ...[before, after].map((each) => ({ all: { extra_server_args: args, ...each } })));
+
+  test.each([
+    ['a new value', BLOCK, { cni: 'a', pods: '10.52.0.0/16' }, { cni: 'a', pods: '10.60.0.0/16' }, 'cluster-cidr'],
+    ['a new condition', BLOCK, {}, { cni: 'a' }, 'flannel-backend'],
+    ['a second variable', BLOCK, { pods: '{{ net }}', net: 'a' }, { pods: '{{ net }}', net: 'b' }, 'cluster-cidr'],
+    ['a new block', '', {}, { extra_server_args: BLOCK }, 'cluster-cidr'],
+    ['a removed block', BLOCK, {}, { extra_server_args: '' }, 'cluster-cidr'],
+    ['a filtered value', '--service-cidr={{ net | ipsubnet(16) }}', { net: 'a' }, { net: 'b' }, 'service-cidr'],
+    ['a new item', FILTER, { flags: [] }, { flags: ['--secrets-encryption'] }, 'secrets-encryption'],
+    ['a removed item', FILTER, { flags: ['--disable servicelb'] }, { flags: [] }, 'disable=servicelb'],
+  ])('%s gets the caution for a flag that servers share', (_, args, before, after, flag) => {
+    expect(edit(args, before, after).message).toMatch(new RegExp(`must agree on [^.]*--${flag}`));
+  });
+
+  test.each([
+    ['beside the block', BLOCK, {}, { extra_server_args: `${BLOCK} -v 2` }],
+    ['of another component', FILTER, { flags: [] }, { flags: ['--disable traefik'] }],
+  ])('an edit %s gets no caution', (_, args, before, after) => {
+    expect(edit(args, before, after).message).not.toContain('flags-that-servers-share');
+  });
+});
+
+test.each([
+  ['--disable servicelb --embedded-registry', undefined],
+  ['--disable servicelb --cluster-cidr 10.52.0.0/16', 'A restart cannot migrate the cluster to a new --cluster-cidr.'],
+  ['--secrets-encryption', 'A restart cannot migrate the cluster to a new --secrets-encryption.'],
+])('with %s, an only server is cautioned only about a migration', (args, caution) => {
+  const [{ message }] = toolEdit('k3s-ansible', 'saa', 'saa', {}, ofServers(args)).desired.cluster.warnings.filter(
+    ({ code }) => code === 'setting-change',
+  );
+  expect(/[^.]*\.(?= Go on only if)/.exec(message)?.[0].trim()).toBe(caution);
+});
+
+test.each([
+  ['pyratlabs', {}, { k3s_service_env_vars: { GOGC: '50' } }, true],
+  ['techno-tim', { custom_registries: true }, { custom_registries_yaml: 'mirrors: {}' }, true],
+  ['techno-tim', { custom_registries: false }, { custom_registries_yaml: 'mirrors: {}' }, false],
+  ['k3s-ansible', {}, { k3s_server_location: '/srv/k3s' }, true],
+  ['pyratlabs', {}, { k3s_server_location: '/srv/k3s' }, false],
+])('with %s and %j, %j is a setting of every host: %s', (tool, both, added, isSetting) => {
+  const warning = warningOf(tool, { all: both }, { all: { ...both, ...added } });
+  expect(warning?.hosts).toEqual(isSetting ? [...SERVERS, ...AGENTS] : undefined);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { sha256 } from '../sha256.js';
 
 /** The SHA-256 of each guard file that a release has installed. A drop-in is hashed with `@DATA_DIR@` in it. */
 const RELEASED: Readonly<Record<string, readonly string[]>> = {
@@ -22,5 +22,5 @@ const RELEASED: Readonly<Record<string, readonly string[]>> = {
 
 /** Whether the guard file at `path` is exactly as an earlier release wrote it. */
 export function isReleased(path: string, text: string): boolean {
-  return RELEASED[path.replace(/.*\//, '')]?.includes(createHash('sha256').update(text).digest('hex')) === true;
+  return RELEASED[path.replace(/.*\//, '')]?.includes(sha256(text)) === true;
 }

@@ -1,7 +1,7 @@
 // Explains a failed SSH login from the log of `ssh -v`, and decides whether the host answered at all. A host that
 // answers is up, so a run must not treat it as powered off.
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { bareOption } from '#core/messages/option-names.js';
 import type { LoginFault, Unreachable } from '#core/state/observed/host.js';
 import { sentence } from '#core/text/sentences.js';
@@ -146,7 +146,7 @@ export function lacksNetwork(log: string): boolean {
 export function hostKeyFailure(log: string, line: string, usesUserSshConfig: boolean): Unreachable {
   const file = usesUserSshConfig ? 'your known_hosts file' : bareOption('ssh-known-hosts');
   const key = Buffer.from(line.split(' ')[2] ?? '', 'base64');
-  const fingerprint = createHash('sha256').update(key).digest('base64').replace(/=+$/, '');
+  const fingerprint = hash('sha256', key, 'base64').replace(/=+$/, '');
   const hasChanged = log.includes('IDENTIFICATION HAS CHANGED');
   const problem = hasChanged ? `has changed: SHA256:${fingerprint} does not match` : `SHA256:${fingerprint} is not in`;
   const cause = `The host key ${problem} ${file}`;

@@ -47,7 +47,7 @@ export async function runOperatorCommand(
   const logged = new Promise((resolve) => lines.on('close', resolve));
   const endProcessGroup = (): void => void child.stdio[3]?.destroy();
   const { signal: timeout, cancel } = runningTimeout(timeoutSeconds);
-  const listeners = [signal, timeout].map((each) => addAbortListener(each, endProcessGroup));
+  using _listener = addAbortListener(AbortSignal.any([signal, timeout]), endProcessGroup);
   try {
     const [code, killedBy] = await once(child, 'exit');
     if (signal.aborted) return interrupted;
@@ -62,7 +62,6 @@ export async function runOperatorCommand(
     return failed(`The command could not be started: ${messageOf(error)}.`);
   } finally {
     cancel();
-    for (const listener of listeners) listener[Symbol.dispose]();
     endProcessGroup();
     await Promise.race([logged, setTimeout(OUTPUT_MILLISECONDS)]);
     output.destroy();

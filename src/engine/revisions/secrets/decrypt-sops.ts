@@ -2,7 +2,7 @@
 // sops sends credentials to them. The files of a pull request are not trusted with that, so only age keys decrypt them.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
@@ -35,29 +35,25 @@ export function createSops(options: SopsOptions): SopsDecrypter {
   let unavailable: SopsResult | null = null;
 
   const decrypt = (text: string): SopsResult => {
-    const cwd = mkdtempSync(join(options.temp, 'fleet-role-sops-'));
-    try {
-      const file = text.trimStart().startsWith('{') ? 'variables.json' : 'variables.yaml';
-      writeFileSync(join(cwd, file), text);
-      const { error, status, stdout } = spawnSync('sops', ['--config', devNull, '--decrypt', file], {
-        cwd,
-        env,
-        encoding: 'utf8',
-        timeout: TIMEOUT_SECONDS * 1000,
-        maxBuffer: MAX_OUTPUT_BYTES,
-      });
-      if (error !== undefined) {
-        unavailable = { failure: describeError(error) };
-        return unavailable;
-      }
-      if (status === 0) return { text: stdout };
-      // The error output is not shown, because it can quote a malformed key.
-      return status === EXIT_NO_KEY
-        ? { failure: `sops has no key for it. ${adviseOnKey('Provide one, for example in SOPS_AGE_KEY')}` }
-        : { failure: `sops failed with exit code ${status}. Run sops --decrypt on the file for details` };
-    } finally {
-      rmSync(cwd, { recursive: true, force: true });
+    using directory = mkdtempDisposableSync(join(options.temp, 'fleet-role-sops-'));
+    const file = text.trimStart().startsWith('{') ? 'variables.json' : 'variables.yaml';
+    writeFileSync(join(directory.path, file), text);
+    const { error, status, stdout } = spawnSync('sops', ['--config', devNull, '--decrypt', file], {
+      cwd: directory.path,
+      env,
+      encoding: 'utf8',
+      timeout: TIMEOUT_SECONDS * 1000,
+      maxBuffer: MAX_OUTPUT_BYTES,
+    });
+    if (error !== undefined) {
+      unavailable = { failure: describeError(error) };
+      return unavailable;
     }
+    if (status === 0) return { text: stdout };
+    // The error output is not shown, because it can quote a malformed key.
+    return status === EXIT_NO_KEY
+      ? { failure: `sops has no key for it. ${adviseOnKey('Provide one, for example in SOPS_AGE_KEY')}` }
+      : { failure: `sops failed with exit code ${status}. Run sops --decrypt on the file for details` };
   };
 
   return (encrypted) => {

@@ -2,7 +2,7 @@
 // where another machine may answer at a node's address.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { absolutePath } from '#workstation/environment/paths.js';
 import type { InitSession } from '../session.js';
@@ -27,28 +27,24 @@ export async function updateKnownHosts(
   const effective = await effectiveSettings(logins, io);
   const lines = new Set(stored.split('\n').map((line) => line.trim()));
   const missing: Login[] = [];
-  const directory = mkdtempSync(join(io.temp, 'fleet-role-'));
-  try {
-    const [storedFile, givenFile] = [join(directory, 'stored'), join(directory, 'given')];
-    writeFileSync(storedFile, stored);
-    writeFileSync(givenFile, settings.sshKnownHosts ?? '');
-    for (const [login, local] of effective) {
-      const name = knownHostName(login.connection.host, login.connection.port);
-      const trusted = findTrusted(local, settings.sshKnownHosts === null ? null : givenFile).map((line) =>
-        line.replace(
-          /^(@\S+\s+)?\S+\s+(\S+)\s+(\S+).*/,
-          (_, marker = '', type, key) => `${marker}${name} ${type} ${key}`,
-        ),
-      );
-      const earlier = findEntries(name, [storedFile]);
-      if (trusted.length === 0 && earlier.length === 0) missing.push(login);
-      if (trusted.length === 0) continue;
-      // A line with a marker, a list or a pattern may serve other hosts too.
-      for (const line of earlier) if (/^[^@,*?\s]+\s/.test(line) && !trusted.includes(line)) lines.delete(line);
-      for (const line of trusted) lines.add(line);
-    }
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
+  using directory = mkdtempDisposableSync(join(io.temp, 'fleet-role-'));
+  const [storedFile, givenFile] = [join(directory.path, 'stored'), join(directory.path, 'given')];
+  writeFileSync(storedFile, stored);
+  writeFileSync(givenFile, settings.sshKnownHosts ?? '');
+  for (const [login, local] of effective) {
+    const name = knownHostName(login.connection.host, login.connection.port);
+    const trusted = findTrusted(local, settings.sshKnownHosts === null ? null : givenFile).map((line) =>
+      line.replace(
+        /^(@\S+\s+)?\S+\s+(\S+)\s+(\S+).*/,
+        (_, marker = '', type, key) => `${marker}${name} ${type} ${key}`,
+      ),
+    );
+    const earlier = findEntries(name, [storedFile]);
+    if (trusted.length === 0 && earlier.length === 0) missing.push(login);
+    if (trusted.length === 0) continue;
+    // A line with a marker, a list or a pattern may serve other hosts too.
+    for (const line of earlier) if (/^[^@,*?\s]+\s/.test(line) && !trusted.includes(line)) lines.delete(line);
+    for (const line of trusted) lines.add(line);
   }
   return { text: [...lines].join('\n').trim(), missing };
 }

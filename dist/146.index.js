@@ -309,7 +309,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(696)]).then(__webpack_require__.bind(__webpack_require__, 15696));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(501), __webpack_require__.e(100), __webpack_require__.e(336)]).then(__webpack_require__.bind(__webpack_require__, 16336));
             return runInit(options, context, logger);
         }
         case 'export': {

@@ -166,7 +166,7 @@ function messagesUrl() {
 function pageAtUrl(word) {
     if (!isOnWeb() || !word.startsWith(root))
         return null;
-    return /^docs\/[\w/-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
+    return /^(?:docs|examples)\/[\w/-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
 }
 function describeCodeReference() {
     return `Message codes are explained in ${manualLink('docs/messages.md')}`;

@@ -940,13 +940,10 @@ function readsOwnRepository(env, { repository }) {
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 
 function shortHash(text) {
-    return sha256(text).slice(0, 16);
+    return (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.hash)('sha256', text).slice(0, 16);
 }
 function digest(...parts) {
-    return sha256(JSON.stringify(parts)).slice(0, 32);
-}
-function sha256(text) {
-    return (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256').update(text).digest('hex');
+    return (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.hash)('sha256', JSON.stringify(parts)).slice(0, 32);
 }
 
 
@@ -2818,7 +2815,7 @@ function lacksNetwork(log) {
 function hostKeyFailure(log, line, usesUserSshConfig) {
     const file = usesUserSshConfig ? 'your known_hosts file' : (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('ssh-known-hosts');
     const key = Buffer.from(line.split(' ')[2] ?? '', 'base64');
-    const fingerprint = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256').update(key).digest('base64').replace(/=+$/, '');
+    const fingerprint = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.hash)('sha256', key, 'base64').replace(/=+$/, '');
     const hasChanged = log.includes('IDENTIFICATION HAS CHANGED');
     const problem = hasChanged ? `has changed: SHA256:${fingerprint} does not match` : `SHA256:${fingerprint} is not in`;
     const cause = `The host key ${problem} ${file}`;
@@ -8511,7 +8508,9 @@ function listCriticalChanges(names, declared, actual) {
 /* harmony export */   bY: () => (/* binding */ listDifferences),
 /* harmony export */   g5: () => (/* binding */ parseCriticalFlags),
 /* harmony export */   i: () => (/* binding */ CRITICAL_FLAG_NAMES),
-/* harmony export */   uj: () => (/* binding */ criticalFlagsOf)
+/* harmony export */   qE: () => (/* binding */ listCriticalFlagsIn),
+/* harmony export */   uj: () => (/* binding */ criticalFlagsOf),
+/* harmony export */   xQ: () => (/* binding */ NEEDS_MIGRATION)
 /* harmony export */ });
 const CRITICAL_SWITCHES = [
     'disable-cloud-controller',
@@ -8541,6 +8540,7 @@ const CRITICAL_FLAG_NAMES = [
     'cluster-dns',
     'disable',
 ];
+const NEEDS_MIGRATION = /^(?:cluster-|service-cidr|flannel-|secrets-encryption)/;
 const BOOLEAN = /^(?:true|t|1|false|f|0)$/i;
 const LITERAL = /^[\w.:/, -]*$/;
 function criticalFlagsOf(flags) {
@@ -8562,6 +8562,10 @@ function criticalFlagsOf(flags) {
             critical.delete(flag === 'disable' ? NO_SERVICELB : flag);
     }
     return Object.fromEntries(critical);
+}
+function listCriticalFlagsIn(text) {
+    const words = new Set(text.match(/[a-z][a-z\d-]*/g));
+    return Object.keys(criticalFlagsOf([])).filter((name) => name.split('=').every((word) => words.has(word)));
 }
 function normalizeAddress(text) {
     const [address = '', prefix] = text.split('/');
@@ -11815,6 +11819,7 @@ function isNewerMinor(one, other) {
 /* harmony export */   Ji: () => (/* binding */ changedValues),
 /* harmony export */   Lt: () => (/* binding */ hasFlag),
 /* harmony export */   Q_: () => (/* binding */ parseLabel),
+/* harmony export */   T6: () => (/* binding */ DEFAULT_DATA_DIR),
 /* harmony export */   UX: () => (/* binding */ inDeclaredOrder),
 /* harmony export */   Un: () => (/* binding */ itemsIn),
 /* harmony export */   VR: () => (/* binding */ isListFlag),
@@ -11866,6 +11871,7 @@ const NODE_FLAGS = new Set([
     'alsologtostderr',
     'enable-pprof',
 ]);
+const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 const SHORT_FLAGS = {
     c: 'config',
     d: 'data-dir',
@@ -11982,11 +11988,13 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19692);
 /* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3126);
-/* harmony import */ var _node_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53268);
-/* harmony import */ var _collection_override_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85019);
-/* harmony import */ var _token_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(97237);
-/* harmony import */ var _tools_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(31891);
+/* harmony import */ var _critical_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84173);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3126);
+/* harmony import */ var _node_flags_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53268);
+/* harmony import */ var _collection_override_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85019);
+/* harmony import */ var _token_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(97237);
+/* harmony import */ var _tools_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(31891);
+
 
 
 
@@ -11999,65 +12007,66 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 const MAX_LISTED_HOSTS = 20;
 function addAgents(hosts) {
     const pattern = hosts.length > MAX_LISTED_HOSTS ? 'NEW_HOSTS' : hosts.map(({ name }) => name).join(',');
-    return `${hosts.some(lacksToken) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(hosts[0]).addAgent(pattern)}`;
+    return `${hosts.some(lacksToken) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(hosts[0]).addAgent(pattern)}`;
 }
 function addAgentThrough(host, detour) {
-    return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
+    return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
 }
 function adviseIfServerDown() {
     return `If a server is down, follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/trouble/repair-server.md#without-a-spare-agent')} instead.`;
 }
 function addAgentBeforeApply(host) {
-    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_8__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);
+    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_9__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);
 }
 function reinstallServer(host) {
-    const inline = host.tool === 'k3s-ansible' ? (0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .inlineTokenFault */ .px)(host) : null;
-    const advice = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).reinstallServer(host.name);
+    const inline = host.tool === 'k3s-ansible' ? (0,_token_js__WEBPACK_IMPORTED_MODULE_8__/* .inlineTokenFault */ .px)(host) : null;
+    const advice = (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host).reinstallServer(host.name);
     if (inline !== null)
         return `${inline.cause} ${inline.fix} ${advice}`;
-    return lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseSettingToken */ .qg)()} ${advice}` : advice;
+    return lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseSettingToken */ .qg)()} ${advice}` : advice;
 }
 function lacksToken({ tool, token }) {
     return tool === 'k3s-ansible' && token.kind === 'missing';
 }
 function adviseAgainstPlaybook(host) {
-    const { isRerunnable, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host);
+    const { isRerunnable, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host);
     return isRerunnable
         ? 'Do not run your playbook until a live server is listed first.'
         : `Do not run your playbook: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}.`;
 }
 function canRunOneAtATime({ hosts }) {
-    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(hosts[0]).limitedPlaybook !== null && !hosts.some(_collection_override_js__WEBPACK_IMPORTED_MODULE_6__/* .losesOverride */ .Z4);
+    return (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(hosts[0]).limitedPlaybook !== null && !hosts.some(_collection_override_js__WEBPACK_IMPORTED_MODULE_7__/* .losesOverride */ .Z4);
 }
 function adviseOnSettings(cluster, { isDetectable, critical, awaitsApply }) {
     const shared = (0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/guide/run-your-playbook.md#flags-that-servers-share');
-    const caution = critical.length > 0
-        ? `All servers must agree on ${(0,_node_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .formatFlags */ .dg)(critical)}. Go on only if ${shared} allows that change. `
-        : '';
+    const [flags, risk] = cluster.servers.length > 1
+        ? [critical, 'All servers must agree on']
+        : [critical.filter((name) => _critical_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .NEEDS_MIGRATION */ .xQ.test(name)), 'A restart cannot migrate the cluster to a new'];
+    const caution = flags.length > 0 ? `${risk} ${(0,_node_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .formatFlags */ .dg)(flags)}. Go on only if ${shared} allows that change. ` : '';
     const run = isDetectable
         ? `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('restart', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('only-outdated'))} with your playbook as its ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`
         : 'your playbook on one drained node at a time';
     const step = cluster.isEnabled && canRunOneAtATime(cluster)
-        ? `run ${run}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .ONE_AT_A_TIME */ .n)}`
-        : `follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(cluster.hosts[0]).settingSteps)}`;
+        ? `run ${run}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .ONE_AT_A_TIME */ .n)}`
+        : `follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(cluster.hosts[0]).settingSteps)}`;
     return `${caution}${awaitsApply ? `After the apply, ${step}` : (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .capitalize */ .ZH)(step)}.`;
 }
 function supplyPlaybook({ hosts }) {
-    const { limitedPlaybook, restartOptions, settingSteps } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(hosts[0]);
+    const { limitedPlaybook, restartOptions, settingSteps } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(hosts[0]);
     if (limitedPlaybook === null)
         return `Follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(settingSteps)}.`;
-    const command = `${(0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .limited */ .TJ)(limitedPlaybook)} ${restartOptions ?? ''}`.trim();
+    const command = `${(0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .limited */ .TJ)(limitedPlaybook)} ${restartOptions ?? ''}`.trim();
     return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
-        action: `Add your playbook to the workflow as the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')}: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(`${_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .GUIDE */ .xV}#the-command`)}.`,
+        action: `Add your playbook to the workflow, with the lines in ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('examples/workflow/README.md')}.`,
         cli: `Add the option ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWords */ .AD)('--command', command)}.`,
     });
 }
 function upgradeOneHost(host) {
-    const { upgradeCommand, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host);
+    const { upgradeCommand, guide } = (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host);
     if (upgradeCommand === null)
-        return `Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to one that only replaces the k3s binary on $FLEET_ROLE_HOST and restarts k3s. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .GUIDE */ .xV)} before you use a playbook for that.`;
-    const lead = upgradeCommand.includes(_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE_PLAYBOOK */ .dV)
-        ? `Commit ${_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .UPGRADE_PLAYBOOK */ .dV} from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}, and set`
+        return `Set the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to one that only replaces the k3s binary on $FLEET_ROLE_HOST and restarts k3s. Read ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .GUIDE */ .xV)} before you use a playbook for that.`;
+    const lead = upgradeCommand.includes(_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .UPGRADE_PLAYBOOK */ .dV)
+        ? `Commit ${_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .UPGRADE_PLAYBOOK */ .dV} from ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}, and set`
         : 'Set';
     return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
         action: `${lead} the ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionNamed */ .b7)('command')} to: \`${upgradeCommand}\``,
@@ -12065,20 +12074,20 @@ function upgradeOneHost(host) {
     });
 }
 function spellForInventory(host, version) {
-    const variable = host.k3sVersion?.variable ?? (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).versionVariable;
-    return variable === _tools_js__WEBPACK_IMPORTED_MODULE_8__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
+    const variable = host.k3sVersion?.variable ?? (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host).versionVariable;
+    return variable === _tools_js__WEBPACK_IMPORTED_MODULE_9__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
 }
 function adviseOnOldVersion(host) {
-    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .OLDEST_SUPPORTED */ .nq}. ${adviseUpgradeByHand(host)}`;
+    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .OLDEST_SUPPORTED */ .nq}. ${adviseUpgradeByHand(host)}`;
 }
 function adviseUpgradeByHand(host) {
-    return `Upgrade it without fleet-role, one drained node at a time: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).guide)}.`;
+    return `Upgrade it without fleet-role, one drained node at a time: see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host).guide)}.`;
 }
 function declareVersion(host, example) {
     const release = `to an exact release, such as ${spellForInventory(host, example)}, and commit it.`;
     if (host.k3sVersion !== null)
         return `Set ${host.k3sVersion.variable} ${release}`;
-    const variable = (0,_tools_js__WEBPACK_IMPORTED_MODULE_8__/* .toolOf */ .wS)(host).versionVariable;
+    const variable = (0,_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .toolOf */ .wS)(host).versionVariable;
     const name = host.tool === 'unknown' ? `${variable}, or the version variable of your playbook,` : variable;
     return `Set ${name} in the inventory or its group_vars ${release} If it is in a play's vars, move it: fleet-role does not read a play's vars, and they override the inventory.`;
 }
@@ -12430,6 +12439,8 @@ var fleet = __webpack_require__(50264);
 var host_aliases = __webpack_require__(4049);
 // EXTERNAL MODULE: ./lib/core/fleet/join-urls.js
 var join_urls = __webpack_require__(11457);
+// EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
+var node_flags = __webpack_require__(53268);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-override.js
 var collection_override = __webpack_require__(85019);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/collection-settings.js
@@ -12551,8 +12562,6 @@ function parseKeys(text) {
 var inventory_inventory = __webpack_require__(98695);
 // EXTERNAL MODULE: ./lib/core/text/secret-names.js
 var secret_names = __webpack_require__(37818);
-// EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
-var node_flags = __webpack_require__(53268);
 ;// CONCATENATED MODULE: ./lib/core/fleet/topology/tool-settings.js
 
 
@@ -12877,7 +12886,7 @@ function readProvisioning(inventory, reader, tool) {
 
 
 
-const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
+
 function declareHost(inventory, member, tool, keyless) {
     const { name, location } = member;
     const unknown = keyless.unknownAddresses?.get(name) ?? [];
@@ -12917,7 +12926,7 @@ function declareHost(inventory, member, tool, keyless) {
         provisioning: readProvisioning(inventory, lenientReader, tool),
         connection: runtime === 'native' ? { ...connection, become: true } : connection,
         ...readComposeProject(connectionReader, composeFiles),
-        dataDir: connectionReader.text('k3s_server_location') ?? DEFAULT_DATA_DIR,
+        dataDir: connectionReader.text('k3s_server_location') ?? node_flags/* DEFAULT_DATA_DIR */.T6,
         headscale: readHeadscale(reader),
         etcdLan: readEtcdLan(lenientReader),
         k3sVersion: readVersion(inventory, reader),
@@ -22443,7 +22452,8 @@ function buildSubset(whole, hosts, servers) {
     for (const { host, node } of hosts)
         if (node !== null)
             nodes.set(host.nodeName ?? '', node);
-    const done = hosts.flatMap(({ doneSteps }) => doneSteps);
+    const first = observed.done.slice(0, 1).filter(({ host }) => !names.includes(host));
+    const done = [...first, ...hosts.flatMap(({ doneSteps }) => doneSteps)];
     return {
         intent,
         desired: { ...desired, hosts: (0,state_desired/* hostsNamed */.p2)(desired.hosts, names) },
@@ -39081,6 +39091,12 @@ var assets = __webpack_require__(90122);
 var remote_script = __webpack_require__(19708);
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
+;// CONCATENATED MODULE: ./lib/adapters/hosts/sha256.js
+
+function sha256(data) {
+    return (0,external_node_crypto_.hash)('sha256', data);
+}
+
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/format-migration/released.js
 
 const RELEASED = {
@@ -39102,7 +39118,7 @@ const RELEASED = {
     ],
 };
 function isReleased(path, text) {
-    return RELEASED[path.replace(/.*\//, '')]?.includes((0,external_node_crypto_.createHash)('sha256').update(text).digest('hex')) === true;
+    return RELEASED[path.replace(/.*\//, '')]?.includes(sha256(text)) === true;
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/format-migration/compose.js
@@ -39637,12 +39653,6 @@ async function runRestart(connection, script, step) {
 var k3s_version = __webpack_require__(3126);
 // EXTERNAL MODULE: ./lib/core/state/observed/preflight-evidence.js
 var preflight_evidence = __webpack_require__(81695);
-;// CONCATENATED MODULE: ./lib/adapters/hosts/sha256.js
-
-function sha256(data) {
-    return (0,external_node_crypto_.createHash)('sha256').update(data).digest('hex');
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/hosts/probes/token-digest.js
 
 
@@ -43317,7 +43327,6 @@ function missingCounterpart(flag, name) {
 
 
 
-const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 const MIXED_FLAGS = ['node-taint', 'node-label'];
 const ROLE_VARIABLE = /^(?:ETCD_|GITHUB_RUNNER_JOIN_HOST$)/;
 function isNodeSetting(setting) {
@@ -43366,7 +43375,7 @@ function deriveConfig(peer, own, counterparts = new Map()) {
         for (const entry of replacements)
             unplaced.delete(entry);
         if (isDataDir)
-            return [withValue(setting, (own && valueOfFlag(own, 'data-dir')) ?? DEFAULT_DATA_DIR)];
+            return [withValue(setting, (own && valueOfFlag(own, 'data-dir')) ?? node_flags/* DEFAULT_DATA_DIR */.T6)];
         return replacements.map((entry) => spacedAs(entry.setting, file, setting));
     };
     const files = filterMixedFlags(peer, 'role').files.map((file) => ({
@@ -43376,7 +43385,7 @@ function deriveConfig(peer, own, counterparts = new Map()) {
     const ownVariables = own === null ? [] : unitVariables(own).filter(staysWithNode);
     const unplacedVariables = new Set(ownVariables.map(({ text }) => text));
     for (const { from, setting } of unplaced) {
-        if (setting.flag === 'data-dir' && setting.values[0] === DEFAULT_DATA_DIR)
+        if (setting.flag === 'data-dir' && setting.values[0] === node_flags/* DEFAULT_DATA_DIR */.T6)
             continue;
         const sameKind = files.filter(({ kind }) => kind === from.kind);
         const fallback = from.kind === 'config' ? sameKind[0] : sameKind.at(-1);
@@ -45296,7 +45305,7 @@ function openReleases(base = GITHUB_RELEASES, signal) {
     };
 }
 async function loadAndDownload(url, options) {
-    const { download } = await Promise.all(/* import() */[__webpack_require__.e(348), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 39255));
+    const { download } = await __webpack_require__.e(/* import() */ 255).then(__webpack_require__.bind(__webpack_require__, 39255));
     return download(url, options);
 }
 
@@ -47290,6 +47299,58 @@ async function listWorkflowPods(servers, own) {
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/drain/drain-node.js
+var __addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
+    if (value !== null && value !== void 0) {
+        if (typeof value !== "object" && typeof value !== "function") throw new TypeError("Object expected.");
+        var dispose, inner;
+        if (async) {
+            if (!Symbol.asyncDispose) throw new TypeError("Symbol.asyncDispose is not defined.");
+            dispose = value[Symbol.asyncDispose];
+        }
+        if (dispose === void 0) {
+            if (!Symbol.dispose) throw new TypeError("Symbol.dispose is not defined.");
+            dispose = value[Symbol.dispose];
+            if (async) inner = dispose;
+        }
+        if (typeof dispose !== "function") throw new TypeError("Object not disposable.");
+        if (inner) dispose = function() { try { inner.call(this); } catch (e) { return Promise.reject(e); } };
+        env.stack.push({ value: value, dispose: dispose, async: async });
+    }
+    else if (async) {
+        env.stack.push({ async: true });
+    }
+    return value;
+};
+var __disposeResources = (undefined && undefined.__disposeResources) || (function (SuppressedError) {
+    return function (env) {
+        function fail(e) {
+            env.error = env.hasError ? new SuppressedError(e, env.error, "An error was suppressed during disposal.") : e;
+            env.hasError = true;
+        }
+        var r, s = 0;
+        function next() {
+            while (r = env.stack.pop()) {
+                try {
+                    if (!r.async && s === 1) return s = 0, env.stack.push(r), Promise.resolve().then(next);
+                    if (r.dispose) {
+                        var result = r.dispose.call(r.value);
+                        if (r.async) return s |= 2, Promise.resolve(result).then(next, function(e) { fail(e); return next(); });
+                    }
+                    else s |= 1;
+                }
+                catch (e) {
+                    fail(e);
+                }
+            }
+            if (s === 1) return env.hasError ? Promise.reject(env.error) : Promise.resolve();
+            if (env.hasError) throw env.error;
+        }
+        return next();
+    };
+})(typeof SuppressedError === "function" ? SuppressedError : function (error, suppressed, message) {
+    var e = new Error(message);
+    return e.name = "SuppressedError", e.error = error, e.suppressed = suppressed, e;
+});
 
 
 
@@ -47370,10 +47431,20 @@ async function undoDrain(servers, node, before, reason, options) {
 function onNode(node) {
     return `--field-selector=spec.nodeName=${node}`;
 }
-function untilCancelled(signal, work) {
-    const { promise, resolve } = Promise.withResolvers();
-    const listener = (0,external_node_events_.addAbortListener)(signal, () => resolve(CANCELLED));
-    return Promise.race([work, promise]).finally(() => listener[Symbol.dispose]());
+async function untilCancelled(signal, work) {
+    const env_1 = { stack: [], error: void 0, hasError: false };
+    try {
+        const { promise, resolve } = Promise.withResolvers();
+        const _listener = __addDisposableResource(env_1, (0,external_node_events_.addAbortListener)(signal, () => resolve(CANCELLED)), false);
+        return await Promise.race([work, promise]);
+    }
+    catch (e_1) {
+        env_1.error = e_1;
+        env_1.hasError = true;
+    }
+    finally {
+        __disposeResources(env_1);
+    }
 }
 const isFinal = (round) => 'ok' in round;
 const isUnread = (result) => 'why' in result;
@@ -47741,12 +47812,13 @@ function parseWords(text) {
         return undefined;
     }
 }
-function readValue(flag, next = '-', afterNext) {
-    if (!/^-(?!\d)/.test(next))
+function readValue(flag, next = '-', afterNext = '-') {
+    const isFlag = (word) => /^-(?!\d)/.test(word);
+    if (!isFlag(next))
         return next;
     if (!flag.endsWith('-arg'))
         return 'true';
-    return next.includes('=') ? next : `${next}=${afterNext}`;
+    return next.includes('=') || isFlag(afterNext) ? next : `${next}=${afterNext}`;
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/observe.js
@@ -49375,6 +49447,8 @@ function serversLacking(name, { hosts, servers: { length } }, inventory) {
 
 // EXTERNAL MODULE: ./lib/core/fleet/compare-flags.js
 var compare_flags = __webpack_require__(3969);
+// EXTERNAL MODULE: ./lib/core/fleet/critical-flags.js
+var critical_flags = __webpack_require__(84173);
 // EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
 var node_flags = __webpack_require__(53268);
 // EXTERNAL MODULE: ./lib/core/fleet/tools/advice.js
@@ -49391,9 +49465,12 @@ var collection_override = __webpack_require__(85019);
 
 
 
-const UNREAD_SETTINGS = /^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries(?:_yaml)?|extra_service_envs|flannel_iface)$/;
+
+const UNREAD_SETTINGS = /^(?:k3s_\w*(?:(?<!kube)config|args|registries|labels|taints)|registries_config_yaml|custom_registries|extra_service_envs|k3s_service_env_vars|flannel_iface)$/;
 const OF_OTHER_ROLE = { server: /agent|worker/, agent: /server|master|etcd/ };
 const NETWORK_POLICY = `${fleet_variables/* PREFIX */.H3}network_policy_enforced`;
+const DATA_DIRECTORY = 'k3s_server_location';
+const IS_OFF = /^(?:null|"?false"?)$/i;
 function settingEdits(edit) {
     const edits = edit.kept.flatMap((pair) => (pair.old.role === pair.host.role ? compareSettings(edit, pair) : []));
     if (edits[0] === undefined)
@@ -49408,6 +49485,8 @@ function settingEdits(edit) {
         sentences.push('A restart does not change the taints of a Node either, so make that change with kubectl taint too.');
     if (edits.some(({ removesLabel }) => removesLabel))
         sentences.push('k3s never removes a label from a Node, so remove it with kubectl label too.');
+    if (edits.some(({ movesData }) => movesData))
+        sentences.push('k3s would start with an empty data directory, so revert that edit unless you have moved the data.');
     const isDetectable = edits.every((each) => each.isDetectable);
     const critical = edits.flatMap((each) => each.critical);
     sentences.push((0,advice/* adviseOnSettings */.xk)(edit.after, { isDetectable, critical, awaitsApply: true }));
@@ -49419,11 +49498,21 @@ function compareSettings(edit, { old, host }) {
     const after = (0,compare_flags/* normalizeFlags */.vS)(host.provisioning.settingsAs(host.role).flags);
     const removed = before.filter((each) => !(0,node_flags/* hasFlag */.Lt)(after, each));
     const changed = [...after.filter((each) => !(0,node_flags/* hasFlag */.Lt)(before, each)), ...removed].filter(({ flag }) => !compare_flags/* MANAGED_FLAGS */.mp.includes(flag));
-    const inTemplates = after.flatMap(({ isKnown, value }) => (isKnown ? [] : (value.match(/\w+/g) ?? [])));
     const names = [...new Set([...edit.baseInventory.namesOf(old.name), ...edit.inventory.namesOf(host.name)])];
-    const isEdited = (name) => textOf(edit.baseInventory.valuesOf(old.name, name)[0]?.written) !==
-        textOf(edit.inventory.valuesOf(host.name, name)[0]?.written);
-    const isUnread = (name) => UNREAD_SETTINGS.test(name) ? !OF_OTHER_ROLE[host.role].test(name) : (0,collection_settings/* mayBeK3sSetting */.i5)(name, host);
+    const textsOf = (name) => [edit.baseInventory.valuesOf(old.name, name), edit.inventory.valuesOf(host.name, name)].map(textOf);
+    const isEdited = (name) => new Set(textsOf(name)).size > 1;
+    const templates = [...after, ...removed]
+        .filter(({ isKnown }) => !isKnown)
+        .map((flag) => ({ flag, uses: listVariablesIn(flag.value, names, textsOf) }))
+        .filter(({ flag, uses }) => changed.includes(flag) || uses.some(isEdited));
+    const isUnread = (name) => {
+        if (name === DATA_DIRECTORY)
+            return host.tool === 'k3s-ansible' && old.dataDir !== host.dataDir;
+        if (name === 'custom_registries_yaml')
+            return textsOf('custom_registries').some((text) => !IS_OFF.test(text));
+        return UNREAD_SETTINGS.test(name) ? !OF_OTHER_ROLE[host.role].test(name) : (0,collection_settings/* mayBeK3sSetting */.i5)(name, host);
+    };
+    const inTemplates = templates.flatMap(({ uses }) => uses);
     const unread = names.filter((name) => (isUnread(name) || inTemplates.includes(name)) && isEdited(name));
     const variables = [...changed.map(({ variable }) => variable), ...unread];
     if (host.runtime === 'compose' && old.composeFiles.join() !== host.composeFiles.join())
@@ -49432,7 +49521,11 @@ function compareSettings(edit, { old, host }) {
         return [];
     const flags = changed.map(({ flag }) => flag);
     const written = before.map((each) => ({ ...each, place: (0,compare_flags/* placeOf */.$t)(each) }));
-    const critical = [...(0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9))];
+    const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]);
+    const critical = [
+        ...(0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)),
+        ...(0,critical_flags/* listCriticalFlagsIn */.qE)(inDoubt.join()),
+    ];
     if (unread.includes(NETWORK_POLICY))
         critical.push('disable-network-policy');
     return [
@@ -49443,10 +49536,21 @@ function compareSettings(edit, { old, host }) {
             critical: host.role === 'server' ? critical : [],
             changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
             removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),
+            movesData: changed.some(({ flag, value }) => flag === 'data-dir' && value !== node_flags/* DEFAULT_DATA_DIR */.T6) ||
+                unread.includes(DATA_DIRECTORY),
         },
     ];
 }
-function textOf(written = null) {
+function listVariablesIn(template, names, textsOf) {
+    const namesIn = (text) => (text.match(/\w+/g) ?? []).filter((word) => names.includes(word));
+    const found = new Set(namesIn(template));
+    for (const name of found)
+        for (const next of textsOf(name).flatMap(namesIn))
+            found.add(next);
+    return [...found];
+}
+function textOf(assignments) {
+    const written = assignments[0]?.written ?? null;
     return written instanceof inventory_value/* Vaulted */.CT ? written.envelope : JSON.stringify(written);
 }
 
@@ -54406,6 +54510,58 @@ var redact_secrets = __webpack_require__(53306);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
 ;// CONCATENATED MODULE: ./lib/engine/commands/maintenance/restart-operator-command.js
+var __addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
+    if (value !== null && value !== void 0) {
+        if (typeof value !== "object" && typeof value !== "function") throw new TypeError("Object expected.");
+        var dispose, inner;
+        if (async) {
+            if (!Symbol.asyncDispose) throw new TypeError("Symbol.asyncDispose is not defined.");
+            dispose = value[Symbol.asyncDispose];
+        }
+        if (dispose === void 0) {
+            if (!Symbol.dispose) throw new TypeError("Symbol.dispose is not defined.");
+            dispose = value[Symbol.dispose];
+            if (async) inner = dispose;
+        }
+        if (typeof dispose !== "function") throw new TypeError("Object not disposable.");
+        if (inner) dispose = function() { try { inner.call(this); } catch (e) { return Promise.reject(e); } };
+        env.stack.push({ value: value, dispose: dispose, async: async });
+    }
+    else if (async) {
+        env.stack.push({ async: true });
+    }
+    return value;
+};
+var __disposeResources = (undefined && undefined.__disposeResources) || (function (SuppressedError) {
+    return function (env) {
+        function fail(e) {
+            env.error = env.hasError ? new SuppressedError(e, env.error, "An error was suppressed during disposal.") : e;
+            env.hasError = true;
+        }
+        var r, s = 0;
+        function next() {
+            while (r = env.stack.pop()) {
+                try {
+                    if (!r.async && s === 1) return s = 0, env.stack.push(r), Promise.resolve().then(next);
+                    if (r.dispose) {
+                        var result = r.dispose.call(r.value);
+                        if (r.async) return s |= 2, Promise.resolve(result).then(next, function(e) { fail(e); return next(); });
+                    }
+                    else s |= 1;
+                }
+                catch (e) {
+                    fail(e);
+                }
+            }
+            if (s === 1) return env.hasError ? Promise.reject(env.error) : Promise.resolve();
+            if (env.hasError) throw env.error;
+        }
+        return next();
+    };
+})(typeof SuppressedError === "function" ? SuppressedError : function (error, suppressed, message) {
+    var e = new Error(message);
+    return e.name = "SuppressedError", e.error = error, e.suppressed = suppressed, e;
+});
 
 
 
@@ -54420,47 +54576,55 @@ const WITHHELD = /^(?:INPUT_.*|STATE_.*|FLEET_ROLE_(?:TOKEN|\w+_PASSWORD)|ACTION
 const OUTPUT_MILLISECONDS = 1000;
 const CHECKOUT = 'It ran in a clean checkout of the commit, which lacks the files that git ignores.';
 async function runOperatorCommand(command, directory, request, io) {
-    const { timeoutSeconds, signal } = request;
-    const interrupted = (0,step_result/* failed */.g)('The command was stopped, because the run was cancelled or lost the cluster lock.');
-    if (signal.aborted)
-        return interrupted;
-    const script = (0,assets/* asset */.LY)('engine/commands/maintenance/restart-operator-command.sh');
-    const child = (0,external_node_child_process_.spawn)('/bin/sh', ['-c', script, 'sh', command], {
-        cwd: directory,
-        detached: true,
-        stdio: ['ignore', 'pipe', 'ignore', 'pipe'],
-        env: buildEnvironment(request, io),
-    });
-    const output = child.stdout;
-    const lines = (0,external_node_readline_.createInterface)({ input: output });
-    lines.on('line', (line) => io.logger.info(`      | ${(0,redact_secrets/* redactSecrets */.fp)(line)}`));
-    const logged = new Promise((resolve) => lines.on('close', resolve));
-    const endProcessGroup = () => void child.stdio[3]?.destroy();
-    const { signal: timeout, cancel } = (0,running_time/* runningTimeout */.X2)(timeoutSeconds);
-    const listeners = [signal, timeout].map((each) => (0,external_node_events_.addAbortListener)(each, endProcessGroup));
+    const env_1 = { stack: [], error: void 0, hasError: false };
     try {
-        const [code, killedBy] = await (0,external_node_events_.once)(child, 'exit');
+        const { timeoutSeconds, signal } = request;
+        const interrupted = (0,step_result/* failed */.g)('The command was stopped, because the run was cancelled or lost the cluster lock.');
         if (signal.aborted)
             return interrupted;
-        if (timeout.aborted) {
-            const reason = `The command was stopped after ${timeoutSeconds} seconds (${(0,option_names/* bareOption */.kx)('step-timeout')}).`;
-            return { ok: false, reason, hasTimedOut: true };
+        const script = (0,assets/* asset */.LY)('engine/commands/maintenance/restart-operator-command.sh');
+        const child = (0,external_node_child_process_.spawn)('/bin/sh', ['-c', script, 'sh', command], {
+            cwd: directory,
+            detached: true,
+            stdio: ['ignore', 'pipe', 'ignore', 'pipe'],
+            env: buildEnvironment(request, io),
+        });
+        const output = child.stdout;
+        const lines = (0,external_node_readline_.createInterface)({ input: output });
+        lines.on('line', (line) => io.logger.info(`      | ${(0,redact_secrets/* redactSecrets */.fp)(line)}`));
+        const logged = new Promise((resolve) => lines.on('close', resolve));
+        const endProcessGroup = () => void child.stdio[3]?.destroy();
+        const { signal: timeout, cancel } = (0,running_time/* runningTimeout */.X2)(timeoutSeconds);
+        const _listener = __addDisposableResource(env_1, (0,external_node_events_.addAbortListener)(AbortSignal.any([signal, timeout]), endProcessGroup), false);
+        try {
+            const [code, killedBy] = await (0,external_node_events_.once)(child, 'exit');
+            if (signal.aborted)
+                return interrupted;
+            if (timeout.aborted) {
+                const reason = `The command was stopped after ${timeoutSeconds} seconds (${(0,option_names/* bareOption */.kx)('step-timeout')}).`;
+                return { ok: false, reason, hasTimedOut: true };
+            }
+            if (code === 0)
+                return step_result.OK;
+            const ending = code === null ? `was killed by ${killedBy}` : `exited with status ${code}`;
+            return (0,step_result/* failed */.g)(`The command ${ending}. Its output is in the log. ${CHECKOUT}`);
         }
-        if (code === 0)
-            return step_result.OK;
-        const ending = code === null ? `was killed by ${killedBy}` : `exited with status ${code}`;
-        return (0,step_result/* failed */.g)(`The command ${ending}. Its output is in the log. ${CHECKOUT}`);
+        catch (error) {
+            return (0,step_result/* failed */.g)(`The command could not be started: ${(0,errors/* messageOf */.bD)(error)}.`);
+        }
+        finally {
+            cancel();
+            endProcessGroup();
+            await Promise.race([logged, (0,promises_.setTimeout)(OUTPUT_MILLISECONDS)]);
+            output.destroy();
+        }
     }
-    catch (error) {
-        return (0,step_result/* failed */.g)(`The command could not be started: ${(0,errors/* messageOf */.bD)(error)}.`);
+    catch (e_1) {
+        env_1.error = e_1;
+        env_1.hasError = true;
     }
     finally {
-        cancel();
-        for (const listener of listeners)
-            listener[Symbol.dispose]();
-        endProcessGroup();
-        await Promise.race([logged, (0,promises_.setTimeout)(OUTPUT_MILLISECONDS)]);
-        output.destroy();
+        __disposeResources(env_1);
     }
 }
 function buildEnvironment({ host, version }, { env, vaultPasswordFile }) {
@@ -59517,6 +59681,58 @@ function listTokenLikeWords(secret) {
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32789);
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38758);
 /* harmony import */ var _core_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(70458);
+var __addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
+    if (value !== null && value !== void 0) {
+        if (typeof value !== "object" && typeof value !== "function") throw new TypeError("Object expected.");
+        var dispose, inner;
+        if (async) {
+            if (!Symbol.asyncDispose) throw new TypeError("Symbol.asyncDispose is not defined.");
+            dispose = value[Symbol.asyncDispose];
+        }
+        if (dispose === void 0) {
+            if (!Symbol.dispose) throw new TypeError("Symbol.dispose is not defined.");
+            dispose = value[Symbol.dispose];
+            if (async) inner = dispose;
+        }
+        if (typeof dispose !== "function") throw new TypeError("Object not disposable.");
+        if (inner) dispose = function() { try { inner.call(this); } catch (e) { return Promise.reject(e); } };
+        env.stack.push({ value: value, dispose: dispose, async: async });
+    }
+    else if (async) {
+        env.stack.push({ async: true });
+    }
+    return value;
+};
+var __disposeResources = (undefined && undefined.__disposeResources) || (function (SuppressedError) {
+    return function (env) {
+        function fail(e) {
+            env.error = env.hasError ? new SuppressedError(e, env.error, "An error was suppressed during disposal.") : e;
+            env.hasError = true;
+        }
+        var r, s = 0;
+        function next() {
+            while (r = env.stack.pop()) {
+                try {
+                    if (!r.async && s === 1) return s = 0, env.stack.push(r), Promise.resolve().then(next);
+                    if (r.dispose) {
+                        var result = r.dispose.call(r.value);
+                        if (r.async) return s |= 2, Promise.resolve(result).then(next, function(e) { fail(e); return next(); });
+                    }
+                    else s |= 1;
+                }
+                catch (e) {
+                    fail(e);
+                }
+            }
+            if (s === 1) return env.hasError ? Promise.reject(env.error) : Promise.resolve();
+            if (env.hasError) throw env.error;
+        }
+        return next();
+    };
+})(typeof SuppressedError === "function" ? SuppressedError : function (error, suppressed, message) {
+    var e = new Error(message);
+    return e.name = "SuppressedError", e.error = error, e.suppressed = suppressed, e;
+});
 
 
 
@@ -59534,12 +59750,13 @@ function createSops(options) {
     const env = Object.fromEntries(Object.entries(options.env).filter(([name]) => !name.startsWith('INPUT_')));
     let unavailable = null;
     const decrypt = (text) => {
-        const cwd = (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.mkdtempSync)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(options.temp, 'fleet-role-sops-'));
+        const env_1 = { stack: [], error: void 0, hasError: false };
         try {
+            const directory = __addDisposableResource(env_1, (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.mkdtempDisposableSync)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(options.temp, 'fleet-role-sops-')), false);
             const file = text.trimStart().startsWith('{') ? 'variables.json' : 'variables.yaml';
-            (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.writeFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(cwd, file), text);
+            (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.writeFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.join)(directory.path, file), text);
             const { error, status, stdout } = (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.spawnSync)('sops', ['--config', node_os__WEBPACK_IMPORTED_MODULE_2__.devNull, '--decrypt', file], {
-                cwd,
+                cwd: directory.path,
                 env,
                 encoding: 'utf8',
                 timeout: TIMEOUT_SECONDS * 1000,
@@ -59555,8 +59772,12 @@ function createSops(options) {
                 ? { failure: `sops has no key for it. ${adviseOnKey('Provide one, for example in SOPS_AGE_KEY')}` }
                 : { failure: `sops failed with exit code ${status}. Run sops --decrypt on the file for details` };
         }
+        catch (e_1) {
+            env_1.error = e_1;
+            env_1.hasError = true;
+        }
         finally {
-            (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.rmSync)(cwd, { recursive: true, force: true });
+            __disposeResources(env_1);
         }
     };
     return (encrypted) => {

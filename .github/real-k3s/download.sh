@@ -4,7 +4,7 @@
 set -euo pipefail
 
 directory=${1:?usage: download.sh DIRECTORY}
-version=${K3S_VERSION:?set it to a k3s release, such as v1.36.5+k3s1}
+version=${K3S_VERSION:?set it to a k3s release, such as v1.37.4+k3s1}
 release=${K3S_RELEASES:-https://github.com/k3s-io/k3s/releases/download}/${version/+/%2B}
 
 fail() {

@@ -28,14 +28,14 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # The systemd jobs run the release in `binary`, from the stable channel's minor release. A download is verified
+          # The systemd jobs run the release in `binary`, which is that of the stable channel. A download is verified
           # by its release's checksum file, so to raise a release, change it here and in docs/reference/test-cluster.md.
-          - { layout: k3s-ansible, scenario: lifecycle, binary: v1.36.5+k3s1 }
-          - { layout: k3s-ansible, scenario: recover, binary: v1.36.5+k3s1 }
+          - { layout: k3s-ansible, scenario: lifecycle, binary: v1.37.4+k3s1 }
+          - { layout: k3s-ansible, scenario: recover, binary: v1.37.4+k3s1 }
           # Starts with one server on SQLite.
-          - { layout: k3s-ansible, scenario: resize, binary: v1.36.5+k3s1 }
-          # The built-in upgrade, from a mirror that serves the next minor release. It takes etcd from 3.6 to 3.7.
-          - { layout: k3s-ansible, scenario: maintenance-systemd, binary: v1.36.5+k3s1, next: v1.37.1+k3s1 }
+          - { layout: k3s-ansible, scenario: resize, binary: v1.37.4+k3s1 }
+          # The built-in upgrade, from the previous minor release and through a mirror. It takes etcd from 3.6 to 3.7.
+          - { layout: k3s-ansible, scenario: maintenance-systemd, binary: v1.36.8+k3s1, next: v1.37.4+k3s1 }
           # This job stays on the oldest tested release when the others are raised.
           - { layout: k3s-ansible, scenario: lifecycle, binary: v1.34.1+k3s1 }
           # The Compose jobs run the images that `env` names.
@@ -63,10 +63,10 @@ jobs:
       FLEET_ROLE_TOOLS: ${{ matrix.layout }}
       FLEET_ROLE_E2E_LOGS: logs
     steps:
-      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
@@ -105,7 +105,7 @@ jobs:
         run: npm run e2e -- --testTimeout=2400000 "$SCENARIO"
       - name: Upload the logs of the nodes and of fleet-role
         if: failure() || cancelled()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: logs-${{ matrix.layout }}-${{ matrix.scenario }}-${{ matrix.binary || 'image' }}-${{ github.run_attempt }}
           path: logs

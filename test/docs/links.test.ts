@@ -26,7 +26,7 @@ test('the links that this version prints work', () => {
     .map((path) => read(`src/${path}`))
     .join('\n')
     .replace(/^\s*(?:\/\/|\/?\*|#).*/gm, '');
-  const links = [...source.matchAll(/\bdocs\/[\w./-]+\.(?:md|json)(?:#[\w-]+)?/g)].map(([link]) => link);
+  const links = [...source.matchAll(/\b(?:docs|examples)\/[\w./-]+\.(?:md|json)(?:#[\w-]+)?/g)].map(([link]) => link);
   expect(links).toContain('docs/trouble/upgrade-problems.md#go-back');
   expect([...links, ...Object.values(TOOLS).map(({ guide }) => guide)].filter(isBroken)).toEqual([]);
 });

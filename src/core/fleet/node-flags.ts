@@ -47,6 +47,8 @@ export const NODE_FLAGS: ReadonlySet<string> = new Set([
   'enable-pprof',
 ]);
 
+export const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
+
 export const SHORT_FLAGS: Readonly<Record<string, string>> = {
   c: 'config',
   d: 'data-dir',

@@ -7,7 +7,7 @@
 import { quote } from 'shlex';
 
 /** A page's path in fleet-role's own repository, with an optional `#section`. */
-export type Page = `docs/${string}`;
+export type Page = `${'docs' | 'examples'}/${string}`;
 
 let root = '';
 
@@ -36,7 +36,7 @@ export function messagesUrl(): string | null {
 /** The page whose URL this word is; null for any other word, including any other URL. */
 export function pageAtUrl(word: string): string | null {
   if (!isOnWeb() || !word.startsWith(root)) return null;
-  return /^docs\/[\w/-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
+  return /^(?:docs|examples)\/[\w/-]+\.md(?:#[\w-]+)?$/.exec(word.slice(root.length))?.[0] ?? null;
 }
 
 /** Accompanies terminal output that shows a message code. In Markdown, each code is a link instead. */

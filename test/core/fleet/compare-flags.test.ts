@@ -32,6 +32,9 @@ test.each([
   ['a switch', args('--debug --selinux'), '--selinux true --debug'],
   ['a short flag', args('-i 10.0.0.1', config('v: 2')), '-v=2 --node-ip 10.0.0.1'],
   ['a value that looks like a flag', args('--kubelet-arg --max-pods=250'), '--kubelet-arg --max-pods 250'],
+  ['a switch of a component', args('--kubelet-arg=--fail-swap-on'), '--kubelet-arg --fail-swap-on'],
+  ['the same before a flag', args('--kubelet-arg=--fail-swap-on'), '--kubelet-arg --fail-swap-on --debug'],
+  ['a short flag that k3s has split', args('--kubelet-arg -v=2', config('v: 3')), '-v 3 --kubelet-arg -v 2'],
   ['a negative number', args('--etcd-snapshot-retention=-1 --v -2'), '--etcd-snapshot-retention -1 --v -2'],
   [
     'a boolean of Jinja',

@@ -15,7 +15,7 @@ import {
 } from '../compare-flags.js';
 import { listCriticalFlagsIn } from '../critical-flags.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
-import { hasFlag, replaces } from '../node-flags.js';
+import { DEFAULT_DATA_DIR, hasFlag, replaces } from '../node-flags.js';
 import { adviseOnSettings } from '../tools/advice.js';
 import { COMPOSE_FILES } from '../tools/collection-override.js';
 import { mayBeK3sSetting } from '../tools/collection-settings.js';
@@ -91,7 +91,7 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
     .map((flag) => ({ flag, uses: listVariablesIn(flag.value, names, textsOf) }))
     .filter(({ flag, uses }) => changed.includes(flag) || uses.some(isEdited));
   const isUnread = (name: string): boolean => {
-    if (name === DATA_DIRECTORY) return host.tool === 'k3s-ansible';
+    if (name === DATA_DIRECTORY) return host.tool === 'k3s-ansible' && old.dataDir !== host.dataDir;
     // techno-tim writes its registries only while they are switched on.
     if (name === 'custom_registries_yaml') return textsOf('custom_registries').some((text) => !IS_OFF.test(text));
     return UNREAD_SETTINGS.test(name) ? !OF_OTHER_ROLE[host.role].test(name) : mayBeK3sSetting(name, host);
@@ -119,7 +119,9 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
       critical: host.role === 'server' ? critical : [],
       changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
-      movesData: flags.includes('data-dir') || unread.includes(DATA_DIRECTORY),
+      movesData:
+        changed.some(({ flag, value }) => flag === 'data-dir' && value !== DEFAULT_DATA_DIR) ||
+        unread.includes(DATA_DIRECTORY),
     },
   ];
 }

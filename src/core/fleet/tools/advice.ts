@@ -95,7 +95,7 @@ export function supplyPlaybook({ hosts }: Cluster): string {
   if (limitedPlaybook === null) return `Follow ${manualLink(settingSteps)}.`;
   const command = `${limited(limitedPlaybook)} ${restartOptions ?? ''}`.trim();
   return byFrontEnd({
-    action: `Add your playbook to the workflow as the ${optionNamed('command')}: see ${manualLink(`${GUIDE}#the-command`)}.`,
+    action: `Add your playbook to the workflow, with the lines in ${manualLink('examples/workflow/README.md')}.`,
     cli: `Add the option ${quoteWords('--command', command)}.`,
   });
 }

@@ -114,7 +114,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     upgradeCommand: limited('k3s.orchestration.upgrade'),
     limitedPlaybook: 'k3s.orchestration.site',
     harmfulRuns: [
-      { run: 'site.yml without --limit', effect: 'restarts every node without a drain, and interrupts quorum' },
+      { run: 'site.yml without --limit', effect: 'can restart every node without a drain, and interrupt quorum' },
       { run: 'upgrade.yml without --limit', effect: 'restarts every node without a drain' },
       {
         ...RESET,

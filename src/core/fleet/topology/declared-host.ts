@@ -9,6 +9,7 @@ import type { Member } from '../discovery/discovered-cluster.js';
 import { type ClusterSettings, type Host, ROLES, type Source, type ToolName } from '../fleet.js';
 import { listHostAliases, readOtherAddresses } from '../host-aliases.js';
 import { parseJoinUrl } from '../join-urls.js';
+import { DEFAULT_DATA_DIR } from '../node-flags.js';
 import { COMPOSE_FILES } from '../tools/collection-override.js';
 import { TLS_SANS } from '../tools/collection-settings.js';
 import { readToken } from '../tools/token.js';
@@ -116,8 +117,6 @@ export interface KeylessInputs {
   /** The further variables of each host that count as unset: see `findUnknownAddresses`. */
   readonly unknownAddresses?: ReadonlyMap<string, readonly string[]>;
 }
-
-const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 
 /** Problems are reported in the order in which the variables are read here. */
 export function declareHost(

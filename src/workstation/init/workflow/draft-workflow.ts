@@ -12,7 +12,7 @@ import { type Access, planAccess } from '../access/logins.js';
 import type { InitSession } from '../session.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
 import { chooseDecryption } from './decryption.js';
-import { pinsIn, withoutDigestLine } from './digest-line.js';
+import { withoutDigestLine } from './digest-line.js';
 import { choicesIn, isReplaceable } from './existing-workflow.js';
 import { renderNightly, renderWorkflow, type WorkflowSpec } from './render-workflow.js';
 import type { Names } from './workflow-names.js';
@@ -57,7 +57,7 @@ export async function draftWorkflow(
     ...chooseDecryption(earlier, project, session.settings, { environment, isProtected }),
     environment,
     recordsDeployments: Boolean(github?.isEnterpriseServer || earlier.recordsDeployments),
-    pins: pinsIn(before ?? ''),
+    earlierText: before ?? '',
   };
 
   const rendered = renderWorkflow(spec, names);

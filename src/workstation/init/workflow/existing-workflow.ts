@@ -5,7 +5,7 @@ import { isSeq, parseDocument } from 'yaml';
 import { inventoryAt } from '#core/inventory/paths.js';
 import type { Checkout } from '#workstation/inventory-editor/checkout.js';
 import type { Project } from '#workstation/inventory-editor/project.js';
-import { matchesDigestLine, pinsIn, withoutDigestLine } from './digest-line.js';
+import { matchesDigestLine, withoutDigestLine } from './digest-line.js';
 import type { Network } from './network.js';
 import {
   type Job,
@@ -45,7 +45,7 @@ export function isReplaceable(text: string, spec: WorkflowSpec, names: Names): b
   if (Object.entries(spec.inputs).some(([name, value]) => !value && ownStep('with', name))) return false;
   if (matchesDigestLine(text)) return true;
   // The user may have edited only choices that init keeps, such as a job's runner.
-  const reproduced = renderWorkflow({ ...spec, ...choicesIn(text), pins: pinsIn(text) }, names);
+  const reproduced = renderWorkflow({ ...spec, ...choicesIn(text), earlierText: text }, names);
   return withoutDigestLine(text) === withoutDigestLine(reproduced);
 }
 
@@ -105,7 +105,7 @@ interface JobReader {
   /** The job's `runs-on`. */
   readonly labels: Labels | undefined;
   readonly environment: string | undefined;
-  /** fleet-role's step, which is the first action other than Tailscale's. */
+  /** fleet-role's step, which is the one with the host keys, or else the first action other than Tailscale's. */
   readonly ownStep: StepReader;
   readonly tailscaleStep: StepReader;
 }
@@ -113,21 +113,19 @@ interface JobReader {
 function readJob(text: string, job: Job): JobReader {
   const document = parseDocument(text);
   const steps = document.getIn(['jobs', job, 'steps']);
-  const stepCount = isSeq(steps) ? steps.items.length : 0;
-  const findStep = (action: RegExp): StepReader => {
-    for (let index = 0; index < stepCount; index++) {
-      const read: StepReader = (...path) => String(document.getIn(['jobs', job, 'steps', index, ...path]) ?? '');
-      if (action.test(read('uses'))) return read;
-    }
-    return () => '';
-  };
+  const readers = (isSeq(steps) ? steps.items : []).map(
+    (_, index): StepReader =>
+      (...path) =>
+        String(document.getIn(['jobs', job, 'steps', index, ...path]) ?? ''),
+  );
+  const findStep = (action: RegExp): StepReader => readers.find((read) => action.test(read('uses'))) ?? (() => '');
   const environment = ['jobs', job, 'environment'];
   return {
     labels: readLabels(document.getIn(['jobs', job, 'runs-on'])),
     environment: [document.getIn(environment), document.getIn([...environment, 'name'])].find(
       (each) => typeof each === 'string',
     ),
-    ownStep: findStep(/^(?!tailscale\/)./),
+    ownStep: readers.find((read) => read('with', 'ssh-known-hosts') !== '') ?? findStep(/^(?!tailscale\/)./),
     tailscaleStep: findStep(/^tailscale\//),
   };
 }

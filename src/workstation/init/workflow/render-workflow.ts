@@ -4,8 +4,9 @@
 import { type Document, parseDocument, type YAMLSeq } from 'yaml';
 import { asset } from '#assets.js';
 import { UserError } from '#core/messages/errors.js';
-import { USES, withDigestLine } from './digest-line.js';
+import { pinsIn, USES, withDigestLine } from './digest-line.js';
 import type { Network } from './network.js';
+import { INSTALL_SOPS, keepPlaybookLines } from './playbook-lines.js';
 import { HOSTED, hostsLabels, type Labels } from './runners.js';
 import { escapePattern } from './trigger-paths.js';
 import { DEFAULT_NAMES, type Names } from './workflow-names.js';
@@ -28,8 +29,8 @@ export type Job = 'plan' | 'hosts';
 export interface WorkflowSpec {
   /** `OWNER/REPOSITORY@REF`. */
   readonly action: string;
-  /** The `uses:` values of an earlier workflow, with the version comments that Dependabot and Renovate maintain. */
-  readonly pins?: readonly string[];
+  /** The workflow to replace. Its playbook's lines stay, as do the versions that Dependabot and Renovate maintain. */
+  readonly earlierText?: string;
   readonly network: Network;
   /** Headscale's URL. Without it, the workflow reads the repository variable HEADSCALE_URL. */
   readonly loginServer?: string | null;
@@ -60,7 +61,7 @@ export interface WorkflowSpec {
 }
 
 export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES): string {
-  const { network, branch, sshUser, comment } = spec;
+  const { network, branch, sshUser, comment, earlierText = '' } = spec;
   const expression = [branch, sshUser, ...Object.values(spec.inputs)].find((text) => text?.includes('${{'));
   if (expression) throw new UserError(`GitHub would evaluate ${expression} as an expression. Rename it.`);
 
@@ -87,6 +88,7 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
     inputs: { branch, 'ssh-user': sshUser },
     passwords: spec.passwords,
   });
+  keepPlaybookLines(document, earlierText);
   if (network === 'terminal') {
     for (const event of ['push', 'workflow_call', 'workflow_dispatch']) document.deleteIn(['on', event]);
     document.deleteIn(['jobs', 'hosts']);
@@ -96,7 +98,7 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   const pinned = text.replace(USES, (uses) => {
     // The version of Tailscale's action is not among init's options, so the earlier one stays.
     const start = uses.startsWith('tailscale/') ? uses.replace(/@.*/, '@') : `${uses} #`;
-    return spec.pins?.find((each) => each.startsWith(start)) ?? uses;
+    return pinsIn(earlierText).find((each) => each.startsWith(start)) ?? uses;
   });
   return withDigestLine(pinned);
 }
@@ -151,7 +153,7 @@ function fillJob(document: Document, spec: WorkflowSpec, names: Names, jobSpec: 
   const usesSops = spec.sopsJobs.includes(job);
   if (usesSops) {
     const run = asset('workstation/init/workflow/install-sops.sh').replace(/^#!.*\n/, '');
-    steps.unshift(document.createNode({ name: 'Install sops', shell: 'bash', run }));
+    steps.unshift(document.createNode({ name: INSTALL_SOPS, shell: 'bash', run }));
   }
 
   // fleet-role's step is the last one.

@@ -26,6 +26,7 @@ test.each([
   ['a removed value', ofServers('--disable a,b'), ofServers('--disable a'), SERVERS, ONLY_OUTDATED],
   ['a host variable', {}, { n5: { agent_config_yaml: 'debug: true' } }, ['n5'], ONLY_OUTDATED],
   ['a variable in a flag', ofAgents('-v {{ v }}', { v: 1 }), ofAgents('-v {{ v }}', { v: 2 }), AGENTS, ONLY_OUTDATED],
+  ['a default that is spelt out', {}, ofAgents('--data-dir /var/lib/rancher/k3s'), AGENTS, ONLY_OUTDATED],
   ['a removed flag', ofAgents('--debug'), {}, AGENTS, EVERY_NODE],
   [
     'a flag that is left in the other variable only',
@@ -48,7 +49,7 @@ test.each([
   const warning = warningOf('k3s-ansible', before, after);
   expect(warning).toMatchObject({ hosts, file: expect.toBeOneOf(['hosts.yml', null]) });
   expect(warning.message).toMatch(advice);
-  expect(warning.message).not.toMatch(/zebra|kubectl|must agree/);
+  expect(warning.message).not.toMatch(/zebra|kubectl|must agree|revert/);
 });
 
 test.each([
@@ -124,6 +125,7 @@ test.each([
   ['another spelling', ofServers('--disable a --disable b'), ofServers('--disable=b,a'), 'sssaa'],
   ['a move to the other variable', ofAgents('--debug'), { all: { agent_config_yaml: 'debug: true' } }, 'sssaa'],
   ['an unrelated variable', ofAgents('--debug'), ofAgents('--debug', { k3s_kubeconfig: '/tmp/a' }), 'sssaa'],
+  ['the default data directory', {}, { all: { k3s_server_location: '/var/lib/rancher/k3s' } }, 'sssaa'],
   ['a flag that an apply manages', {}, ofServers('--cluster-init'), 'sssaa'],
   ['a role change', ofAgents('--debug'), ofAgents('--debug'), 'ssasa'],
 ])('%s is no edit of a setting', (_, before, after, roles) => {

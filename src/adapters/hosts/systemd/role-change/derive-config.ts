@@ -8,7 +8,7 @@
 //   result  k3s server --disable traefik --node-ip 10.0.0.4 --node-label disk=ssd
 
 import { isIP } from 'node:net';
-import { NODE_FLAGS } from '#core/fleet/node-flags.js';
+import { DEFAULT_DATA_DIR, NODE_FLAGS } from '#core/fleet/node-flags.js';
 import { hasRoleKey } from '#core/state/role-change/taints.js';
 import { isFlagOn, mapValues, splitItems, valueOfFlag, valuesOfFlag } from '../config/service-settings.js';
 import {
@@ -21,8 +21,6 @@ import {
 } from '../config/settings-files.js';
 import { addUnitVariables, assignment, editUnitVariables, unitVariables } from '../config/unit-variables.js';
 import { NOT_HOST_SPECIFIC } from './node-identity.js';
-
-const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 
 /** Flags whose values belong partly to the role and partly to the node. */
 const MIXED_FLAGS: readonly string[] = ['node-taint', 'node-label'];

@@ -1,8 +1,8 @@
-export const id = 696;
-export const ids = [696];
+export const id = 336;
+export const ids = [336];
 export const modules = {
 
-/***/ 15696:
+/***/ 16336:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -624,6 +624,36 @@ function digestOf(text) {
 
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
+;// CONCATENATED MODULE: ./lib/workstation/init/workflow/playbook-lines.js
+
+const INSTALL_SOPS = 'Install sops';
+const STEPS = ['jobs', 'hosts', 'steps'];
+const FIELD = ['on', 'workflow_dispatch', 'inputs', 'playbook'];
+const INPUTS = ['command', 'allow-unchanged', 'step-timeout'];
+function keepPlaybookLines(document, text) {
+    const earlier = (0,dist/* parseDocument */.Tp)(text);
+    const node = earlier.getIn(STEPS);
+    const steps = (0,dist/* isSeq */.oP)(node) ? node.toJS(earlier).filter(Boolean) : [];
+    const own = steps.find((step) => step.with?.['ssh-known-hosts'] !== undefined);
+    if (own?.with?.command === undefined)
+        return;
+    if (earlier.hasIn(FIELD))
+        document.setIn(FIELD, earlier.getIn(FIELD));
+    const { items } = document.getIn(STEPS);
+    const path = [...STEPS, items.length - 1];
+    for (const name of INPUTS)
+        if (name in own.with)
+            document.setIn([...path, 'with', name], own.with[name]);
+    for (const [name, value] of Object.entries(own.env ?? {}))
+        if (name !== 'SOPS_AGE_KEY')
+            document.setIn([...path, 'env', name], value);
+    const isGenerated = ({ name, uses }) => name === INSTALL_SOPS || String(uses).startsWith('tailscale/');
+    const copy = (part) => part.filter((step) => !isGenerated(step)).map((step) => document.createNode(step));
+    const index = steps.indexOf(own);
+    items.splice(-1, 0, ...copy(steps.slice(0, index)));
+    items.push(...copy(steps.slice(index + 1)));
+}
+
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/runners.js
 
 const HOSTED = ['ubuntu-latest'];
@@ -713,6 +743,7 @@ const DEFAULT_NAMES = namesFor(null);
 
 
 
+
 const WORKFLOW_PATH = DEFAULT_NAMES.path;
 const PASSWORD_SECRETS = {
     'vault-password': 'FLEET_VAULT_PASSWORD',
@@ -721,7 +752,7 @@ const PASSWORD_SECRETS = {
 const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
 const PLANS_ONLY = 'This workflow only plans. After a merge, pull and run "fleet-role apply".';
 function renderWorkflow(spec, names = DEFAULT_NAMES) {
-    const { network, branch, sshUser, comment } = spec;
+    const { network, branch, sshUser, comment, earlierText = '' } = spec;
     const expression = [branch, sshUser, ...Object.values(spec.inputs)].find((text) => text?.includes('${{'));
     if (expression)
         throw new errors/* UserError */.yo(`GitHub would evaluate ${expression} as an expression. Rename it.`);
@@ -749,6 +780,7 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
         inputs: { branch, 'ssh-user': sshUser },
         passwords: spec.passwords,
     });
+    keepPlaybookLines(document, earlierText);
     if (network === 'terminal') {
         for (const event of ['push', 'workflow_call', 'workflow_dispatch'])
             document.deleteIn(['on', event]);
@@ -758,7 +790,7 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
     const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
     const pinned = text.replace(USES, (uses) => {
         const start = uses.startsWith('tailscale/') ? uses.replace(/@.*/, '@') : `${uses} #`;
-        return spec.pins?.find((each) => each.startsWith(start)) ?? uses;
+        return pinsIn(earlierText).find((each) => each.startsWith(start)) ?? uses;
     });
     return withDigestLine(pinned);
 }
@@ -795,7 +827,7 @@ function fillJob(document, spec, names, jobSpec) {
     const usesSops = spec.sopsJobs.includes(job);
     if (usesSops) {
         const run = (0,assets/* asset */.LY)('workstation/init/workflow/install-sops.sh').replace(/^#!.*\n/, '');
-        steps.unshift(document.createNode({ name: 'Install sops', shell: 'bash', run }));
+        steps.unshift(document.createNode({ name: INSTALL_SOPS, shell: 'bash', run }));
     }
     const ownStep = ['jobs', job, 'steps', steps.length - 1];
     if (usesSops)
@@ -833,7 +865,7 @@ function isReplaceable(text, spec, names) {
         return false;
     if (matchesDigestLine(text))
         return true;
-    const reproduced = renderWorkflow({ ...spec, ...choicesIn(text), pins: pinsIn(text) }, names);
+    const reproduced = renderWorkflow({ ...spec, ...choicesIn(text), earlierText: text }, names);
     return withoutDigestLine(text) === withoutDigestLine(reproduced);
 }
 function choicesIn(text) {
@@ -882,20 +914,13 @@ function unlessDefault(labels, defaults) {
 function readJob(text, job) {
     const document = (0,dist/* parseDocument */.Tp)(text);
     const steps = document.getIn(['jobs', job, 'steps']);
-    const stepCount = (0,dist/* isSeq */.oP)(steps) ? steps.items.length : 0;
-    const findStep = (action) => {
-        for (let index = 0; index < stepCount; index++) {
-            const read = (...path) => String(document.getIn(['jobs', job, 'steps', index, ...path]) ?? '');
-            if (action.test(read('uses')))
-                return read;
-        }
-        return () => '';
-    };
+    const readers = ((0,dist/* isSeq */.oP)(steps) ? steps.items : []).map((_, index) => (...path) => String(document.getIn(['jobs', job, 'steps', index, ...path]) ?? ''));
+    const findStep = (action) => readers.find((read) => action.test(read('uses'))) ?? (() => '');
     const environment = ['jobs', job, 'environment'];
     return {
         labels: readLabels(document.getIn(['jobs', job, 'runs-on'])),
         environment: [document.getIn(environment), document.getIn([...environment, 'name'])].find((each) => typeof each === 'string'),
-        ownStep: findStep(/^(?!tailscale\/)./),
+        ownStep: readers.find((read) => read('with', 'ssh-known-hosts') !== '') ?? findStep(/^(?!tailscale\/)./),
         tailscaleStep: findStep(/^tailscale\//),
     };
 }
@@ -2216,6 +2241,58 @@ async function findInstalledKeys(session, logins, store) {
 // EXTERNAL MODULE: ./lib/workstation/environment/paths.js
 var environment_paths = __webpack_require__(46013);
 ;// CONCATENATED MODULE: ./lib/workstation/init/access/known-hosts.js
+var __addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
+    if (value !== null && value !== void 0) {
+        if (typeof value !== "object" && typeof value !== "function") throw new TypeError("Object expected.");
+        var dispose, inner;
+        if (async) {
+            if (!Symbol.asyncDispose) throw new TypeError("Symbol.asyncDispose is not defined.");
+            dispose = value[Symbol.asyncDispose];
+        }
+        if (dispose === void 0) {
+            if (!Symbol.dispose) throw new TypeError("Symbol.dispose is not defined.");
+            dispose = value[Symbol.dispose];
+            if (async) inner = dispose;
+        }
+        if (typeof dispose !== "function") throw new TypeError("Object not disposable.");
+        if (inner) dispose = function() { try { inner.call(this); } catch (e) { return Promise.reject(e); } };
+        env.stack.push({ value: value, dispose: dispose, async: async });
+    }
+    else if (async) {
+        env.stack.push({ async: true });
+    }
+    return value;
+};
+var __disposeResources = (undefined && undefined.__disposeResources) || (function (SuppressedError) {
+    return function (env) {
+        function fail(e) {
+            env.error = env.hasError ? new SuppressedError(e, env.error, "An error was suppressed during disposal.") : e;
+            env.hasError = true;
+        }
+        var r, s = 0;
+        function next() {
+            while (r = env.stack.pop()) {
+                try {
+                    if (!r.async && s === 1) return s = 0, env.stack.push(r), Promise.resolve().then(next);
+                    if (r.dispose) {
+                        var result = r.dispose.call(r.value);
+                        if (r.async) return s |= 2, Promise.resolve(result).then(next, function(e) { fail(e); return next(); });
+                    }
+                    else s |= 1;
+                }
+                catch (e) {
+                    fail(e);
+                }
+            }
+            if (s === 1) return env.hasError ? Promise.reject(env.error) : Promise.resolve();
+            if (env.hasError) throw env.error;
+        }
+        return next();
+    };
+})(typeof SuppressedError === "function" ? SuppressedError : function (error, suppressed, message) {
+    var e = new Error(message);
+    return e.name = "SuppressedError", e.error = error, e.suppressed = suppressed, e;
+});
 
 
 
@@ -2225,12 +2302,13 @@ function knownHostName(host, port) {
     return (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
 }
 async function updateKnownHosts({ io, settings }, logins, stored) {
-    const effective = await effectiveSettings(logins, io);
-    const lines = new Set(stored.split('\n').map((line) => line.trim()));
-    const missing = [];
-    const directory = (0,external_node_fs_.mkdtempSync)((0,external_node_path_.join)(io.temp, 'fleet-role-'));
+    const env_1 = { stack: [], error: void 0, hasError: false };
     try {
-        const [storedFile, givenFile] = [(0,external_node_path_.join)(directory, 'stored'), (0,external_node_path_.join)(directory, 'given')];
+        const effective = await effectiveSettings(logins, io);
+        const lines = new Set(stored.split('\n').map((line) => line.trim()));
+        const missing = [];
+        const directory = __addDisposableResource(env_1, (0,external_node_fs_.mkdtempDisposableSync)((0,external_node_path_.join)(io.temp, 'fleet-role-')), false);
+        const [storedFile, givenFile] = [(0,external_node_path_.join)(directory.path, 'stored'), (0,external_node_path_.join)(directory.path, 'given')];
         (0,external_node_fs_.writeFileSync)(storedFile, stored);
         (0,external_node_fs_.writeFileSync)(givenFile, settings.sshKnownHosts ?? '');
         for (const [login, local] of effective) {
@@ -2247,11 +2325,15 @@ async function updateKnownHosts({ io, settings }, logins, stored) {
             for (const line of trusted)
                 lines.add(line);
         }
+        return { text: [...lines].join('\n').trim(), missing };
+    }
+    catch (e_1) {
+        env_1.error = e_1;
+        env_1.hasError = true;
     }
     finally {
-        (0,external_node_fs_.rmSync)(directory, { recursive: true, force: true });
+        __disposeResources(env_1);
     }
-    return { text: [...lines].join('\n').trim(), missing };
 }
 function findTrusted(local, givenFile) {
     const paths = `${givenFile ?? local.get('userknownhostsfile')} ${local.get('globalknownhostsfile')}`;
@@ -3218,7 +3300,7 @@ async function draftWorkflow(session, github, project, names, given) {
         ...chooseDecryption(earlier, project, session.settings, { environment, isProtected }),
         environment,
         recordsDeployments: Boolean(github?.isEnterpriseServer || earlier.recordsDeployments),
-        pins: pinsIn(before ?? ''),
+        earlierText: before ?? '',
     };
     const rendered = renderWorkflow(spec, names);
     const isCurrent = before !== null && withoutDigestLine(before) === withoutDigestLine(rendered);

@@ -52,7 +52,7 @@ const kindsOf = ({ changes }: ClusterJson) => changes.map(({ host, kind }) => `$
 const GROUPS = { 'cluster-groups': 'berlin, lisbon' };
 const inputsOf = (example: string): Record<string, string> => (example === 'two-clusters' ? GROUPS : {});
 
-const fleets = readdirSync(EXAMPLES).filter((name) => !['node', 'playbooks', 'renovate'].includes(name));
+const fleets = readdirSync(EXAMPLES).filter((name) => !['node', 'playbooks', 'renovate', 'workflow'].includes(name));
 
 describe('every example', () => {
   test('is covered by this file', () => {

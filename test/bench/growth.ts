@@ -10,7 +10,9 @@ import { putBudget, putPod, READY } from '../adapters/kubernetes/objects.js';
 import { OnGitHub } from '../docs/on-github.js';
 import { adopted, INVENTORY, unadopted } from '../docs/samples/samples.js';
 import type { Session } from '../docs/session.js';
+import { recipe } from '../engine/commands/settings-owner.js';
 import { withContainers } from '../model/containers.js';
+import { publishArguments, withMachine } from '../model/fleet.js';
 import { ownSeconds } from './own-time.js';
 
 const LIMIT = 12;
@@ -94,6 +96,25 @@ compare('The Action upgrades k3s, by hosts', 10, async (hosts) => {
   const github = await OnGitHub.of(session);
   const upgrade = () => github.manual({ mode: 'upgrade' });
   return ownSeconds(async () => expect((await upgrade()).check.title).toMatch(/^Done: Upgrade/));
+});
+
+compare('`restart --only-outdated --dry-run` for the agents, by hosts', 20, async (hosts) => {
+  const session = await linuxHosts(hosts);
+  for (const number of range(hosts)) {
+    const name = `n${number}`;
+    session.state = publishArguments(
+      withMachine(session.state, name, { settings: {} }),
+      name,
+      number > 3 ? 'agent' : 'server',
+    );
+  }
+  session.shell(
+    "printf 'api_endpoint: n1\\nk3s_version: v1.33.6+k3s1\\ntoken: example\\nextra_agent_args: --debug\\n' >>group_vars/all.yml",
+  );
+  session.commit();
+  await session.run('apply --yes');
+  const restart = () => session.run([...recipe('--only-outdated'), '--dry-run']);
+  return ownSeconds(async () => expect(await restart()).toMatch(new RegExp(`${hosts - 3}\\s+nodes`)));
 });
 
 compare('`upgrade --dry-run` on 100 hosts, by pods', 1000, async (pods) => {

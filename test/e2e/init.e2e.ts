@@ -9,6 +9,7 @@ import { leftoverKeys } from './leftover-keys.js';
 import { INVENTORY, NewUser } from './new-user.js';
 import { hasReceived, recordSessions } from './received.js';
 import { stages } from './scenario.js';
+import { expectFormToRunPlaybook } from './workflow-playbook.js';
 
 // From an inventory to an adopted cluster: a user without root installs fleet-role, logs in to gh, runs init and merges.
 // act runs the workflow.
@@ -68,7 +69,7 @@ stage('init refuses an inventory that contradicts the running cluster', async ()
 });
 
 stage('init opens a pull request that plans the adoption, and tests the access', async () => {
-  const output = await newUser.init(['Age key', `${ageKey}\r`]);
+  const output = await newUser.init([['Age key', `${ageKey}\r`]]);
   expect(output).not.toContain('Warning:');
   expect(await user.git('status', '--porcelain')).toBe('');
   expect(origin.github.checkRuns.at(-1)).toMatchObject({
@@ -149,4 +150,10 @@ stage('with an agent token, the demoted server has no CA key left, and can be pr
     await fleet.machine(agent).run(`grep -q 'only on ${agent}' ${manifests}.demoted/own.yaml`);
     await user.git('revert', '--no-edit', 'HEAD');
   }
+});
+
+stage("with the example's lines, the form brings a setting to the agent through Ansible", async () => {
+  // The previous stage has ended with a move that it has not applied.
+  await user.git('reset', '--hard', 'HEAD^');
+  await expectFormToRunPlaybook(newUser, 'mini-2', AGENT_TOKEN);
 });

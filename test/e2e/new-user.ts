@@ -59,19 +59,18 @@ export class NewUser {
   }
 
   /** Runs init on a terminal, and accepts what it suggests. */
-  async init(...replies: readonly Reply[]): Promise<string> {
+  async init(replies: readonly Reply[] = [], options: readonly string[] = []): Promise<string> {
     const words = ['init', '--comment', '--runs-on', 'fleet-host', '--action', ACTION, ...this.sshConfig];
-    const { code, output } = await this.workstation.terminal(words, [
-      ['Log in', '\r'],
-      ['Continue?', '\r'],
-      ...replies,
-    ]);
+    const { code, output } = await this.workstation.terminal(
+      [...words, ...options],
+      [['Log in', '\r'], ['Continue?', '\r'], ...replies],
+    );
     expect(code, output).toBe(0);
     return output;
   }
 
   /** Runs the generated workflow with only the secrets and the variable that init has stored. */
-  async workflow(event: ActionEvent, inputs: Record<string, string> = {}): Promise<string> {
+  async workflow(event: ActionEvent, inputs: Record<string, string> = {}, programs?: string): Promise<string> {
     const { code, log } = await runAct(event, {
       checkout: this.workstation.repository,
       action: ACTION,
@@ -79,7 +78,8 @@ export class NewUser {
       sshServers: this.fleet.cluster.nodes.map(({ address }) => ({ host: address, port: 22 })),
       privateKey: this.github.secrets.get('FLEET_SSH_KEY'),
       knownHosts: this.github.variables.get('FLEET_KNOWN_HOSTS'),
-      ageKey: this.github.secrets.get('FLEET_SOPS_AGE_KEY'),
+      secrets: new Map([...this.github.secrets].filter(([name]) => name !== 'FLEET_SSH_KEY')),
+      programs,
       inputs,
     });
     expect(code, log).toBe(0);

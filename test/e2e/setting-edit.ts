@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, scheduleEvent } from '../helpers/events.js';
 import { guideRecipeInputs } from '../helpers/playbooks.js';
+import { AGENT_PLAYBOOK } from '../test-fleet/tools/k3s-ansible.js';
 import { nodeStates } from './api-writer.js';
 import { instances, restartedSince } from './host-state.js';
 import type { ManagedFleet } from './managed-fleet.js';
@@ -9,17 +10,6 @@ import { describeRun, expectRefusal, expectResult, stepsOf } from './scenario.js
 
 // An owner changes a setting of the agents with k3s-ansible, from the pull request to a quiet night.
 
-/** Like k3s-ansible's site.yml, it writes an agent's config.yaml and restarts k3s. The hosts have no Python. */
-const PLAYBOOK = `- hosts: agent
-  gather_facts: false
-  become: true
-  tasks:
-    - name: Configure and restart k3s
-      ansible.builtin.raw: >-
-        mkdir -p /etc/rancher/k3s &&
-        echo {{ agent_config_yaml | b64encode }} | base64 -d >/etc/rancher/k3s/config.yaml &&
-        systemctl restart k3s-agent
-`;
 const SETTING = 'agent_config_yaml: |\n  kubelet-arg:\n    - max-pods=200\n  node-label: pool=runners\n';
 const DROP_IN = '/etc/rancher/k3s/config.yaml.d';
 
@@ -49,7 +39,7 @@ export async function expectSettingToArrive(managed: ManagedFleet, agents: reado
   const before = await instances(fleet, 'k3s-ansible');
 
   const proposal = await managed.propose(async () => {
-    await managed.addFile('collections/ansible_collections/k3s/orchestration/playbooks/site.yml', PLAYBOOK);
+    await managed.addFile('collections/ansible_collections/k3s/orchestration/playbooks/site.yml', AGENT_PLAYBOOK);
     await managed.addFile('known_hosts', await fleet.knownHosts());
     await managed.addFile('inventory/group_vars/agent.yml', SETTING);
   });

@@ -1,6 +1,7 @@
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
+import { tryCommand } from './command.js';
 import type { ActionEvent } from './events.js';
 import { runLoopbackOnly } from './loopback-only.js';
 import { RUNNER_NODE } from './runner-node.js';
@@ -17,18 +18,20 @@ export interface ActOptions {
   readonly sshServers: readonly { readonly host: string; readonly port: number }[];
   readonly privateKey: string;
   readonly knownHosts: string;
-  /** The secret FLEET_SOPS_AGE_KEY. */
-  readonly ageKey?: string | undefined;
+  /** Further secrets, by name. */
+  readonly secrets?: ReadonlyMap<string, string>;
+  /** A directory with further programs of the runner. */
+  readonly programs?: string | undefined;
   readonly token?: string;
   readonly inputs?: Readonly<Record<string, string>>;
 }
 
 /** Runs a repository's workflows under act, which can reach only the given servers. */
 export async function runAct(event: ActionEvent, options: ActOptions): Promise<{ code: number | null; log: string }> {
-  const { origin, privateKey, token = 'full-token', inputs } = options;
+  const { origin, privateKey, token = 'full-token', inputs, secrets = new Map(), programs } = options;
   const directory = await temporaryFolder('act');
   const environment = [
-    `PATH=${dirname(RUNNER_NODE)}:${process.env.PATH}`,
+    `PATH=${[programs ?? [], dirname(RUNNER_NODE), process.env.PATH].flat().join(':')}`,
     `HOME=${join(directory, 'home')}`,
     `DOCKER_HOST=unix://${join(directory, 'no-docker.sock')}`,
     'ACT_DISABLE_VERSION_CHECK=1',
@@ -54,7 +57,7 @@ export async function runAct(event: ActionEvent, options: ActOptions): Promise<{
     `--env=SHA_REF=${event.sha}`,
     `--secret=GITHUB_TOKEN=${token}`,
     '--secret=FLEET_SSH_KEY',
-    ...(options.ageKey === undefined ? [] : [`--secret=FLEET_SOPS_AGE_KEY=${options.ageKey}`]),
+    ...[...secrets].map(([name, value]) => `--secret=${name}=${value}`),
     `--var=FLEET_KNOWN_HOSTS=${options.knownHosts}`,
   ];
   const servers = [
@@ -74,7 +77,10 @@ export async function runAct(event: ActionEvent, options: ActOptions): Promise<{
     });
     const log = stdout + stderr;
     expect(origin.github.violations).toEqual([]);
-    for (const line of privateKey.trim().split('\n').slice(1, -2)) expect(log).not.toContain(line);
+    for (const secret of [...privateKey.trim().split('\n').slice(1, -2), ...secrets.values()]) {
+      expect(log).not.toContain(secret);
+      expect(await tryCommand('grep', ['-rlFe', secret, join(directory, 'home')])).toMatchObject({ code: 1 });
+    }
     return { code, log };
   } finally {
     await rm(directory, { recursive: true, force: true });

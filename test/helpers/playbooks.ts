@@ -33,9 +33,9 @@ export function guideRecipeInputs(...recipe: Parameters<typeof guideRecipe>): Re
   return { mode, ...Object.fromEntries(given) };
 }
 
-/** A wholly encrypted file with the password `pw`. */
-export function encrypted(text: string): string {
-  return new Vault({ password: 'pw' }).encryptSync(text, '');
+/** A wholly encrypted file. */
+export function encrypted(text: string, password = 'pw'): string {
+  return new Vault({ password }).encryptSync(text, '');
 }
 
 /** A YAML line as `ansible-vault encrypt_string` prints it. */

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { recipe, settingsOwner } from './settings-owner.js';
+import { renderWorkflow } from '#workstation/init/workflow/render-workflow.js';
+import { withPlaybookLines } from '../../helpers/playbook-lines.js';
+import { SPEC } from '../../workstation/init/workflow/spec.js';
+import { settingsOwner } from './settings-owner.js';
 import { isGreen, textOf } from './upgrading-owner.js';
 
 test('a setting is reported from its pull request until the form has brought it', { timeout: 60_000 }, async () => {
@@ -20,8 +23,14 @@ test('a setting is reported from its pull request until the form has brought it'
   const form = { mode: 'restart', 'only-outdated': true };
   const refused = await on.manual(form);
   expect([isGreen(refused), textOf(refused)]).toEqual([false, expect.stringContaining('needs-command')]);
+  expect(refused.check.summary).toMatch(
+    /\[`examples\/workflow\/README\.md`\]\(https:\S+\/examples\/workflow\/README\.md\)/,
+  );
   const hosts: string[] = [];
-  const run = await on.manual(form, { inputs: { command: recipe().at(-1) }, prepare: standIn(hosts) });
+  const workflow = withPlaybookLines(
+    renderWorkflow({ ...SPEC, branch: 'main', inputs: { inventory: 'inventory.yml' } }),
+  );
+  const run = await on.dispatch(workflow, form, { prepare: standIn(hosts) });
   expect([isGreen(run), hosts, on.github.issues]).toMatchObject([true, ['mini4', 'mini5'], [{ state: 'closed' }]]);
   expect(textOf(run)).not.toContain('setting-change');
   expect((await on.nightly()).check.title).toMatch(/every host matches .* release and the k3s settings that could/);

@@ -6,7 +6,6 @@ import {
   first,
   type Node,
   type Run,
-  restart,
   SERVICE,
   SYSTEMD,
   servers,
@@ -38,21 +37,45 @@ ${jump}    k3s_version: v1.33.6+k3s1
 
 const agent = (cluster: Cluster) => installed('agent', ['--server', url(cluster)]);
 
-/** site.yml restarts k3s whether or not anything has changed: the first server, the other servers at once, the agents. */
-async function site({ cluster, nodes, write, sh }: Run, { leaves }: Tool): Promise<void> {
+/** Has the checksums of a node's files at the time when site.yml last restarted k3s there. */
+const STATE = '/etc/rancher/k3s/k3s-ansible-restart.state';
+
+/** `ofServer` is the first server's state, which is a part of an agent's. */
+function restartIfChanged(unit: string, ofServer: string): string {
+  const files = `/usr/local/bin/k3s ${SYSTEMD}/${unit} ${SYSTEMD}/${unit}.env /etc/rancher/k3s/config.yaml /etc/rancher/k3s/registries.yaml`;
+  return `now=$(for file in ${files}; do sha256sum "$file" 2>/dev/null || echo absent; done | cut -d' ' -f1 | xargs echo ${ofServer})
+    if [ "$now" = "$(cat ${STATE} 2>/dev/null)" ]; then verb=start; else verb=restart; rm -f ${STATE}; fi
+    mkdir -p /etc/rancher/k3s && systemctl daemon-reload && systemctl $verb ${unit} && (umask 077; echo "$now" >${STATE})`;
+}
+
+/** site.yml takes the first server, the other servers at once, and then the agents. */
+async function site({ cluster, nodes, machineOf, write, sh }: Run, { leaves }: Tool): Promise<void> {
   for (const batch of [[first(cluster)], servers(cluster).slice(1), agents(cluster)]) {
     const installs = batch
       .filter((node) => nodes.includes(node))
       .map(async (node) => {
         const left = leaves(cluster, node);
         await write(node, left);
-        await sh(node, restart(left));
+        const ofServer = node.role === 'agent' ? await machineOf(first(cluster)).read(STATE) : '';
+        await sh(node, restartIfChanged(left.enabled[0], ofServer?.trim() ?? 'absent'));
       });
     await Promise.all(installs);
   }
 }
 
-/** k3s-io/k3s-ansible since 1.2 (March 2026): the install script's units, and config.yaml on servers. */
+/** The part of site.yml that brings an agent its settings, for a real Ansible. The hosts have no Python. */
+export const AGENT_PLAYBOOK = `- hosts: agent
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Configure k3s, and restart it if a file has changed
+      ansible.builtin.raw: |
+        mkdir -p /etc/rancher/k3s
+        echo {{ agent_config_yaml | b64encode }} | base64 -d >/etc/rancher/k3s/config.yaml
+        ${restartIfChanged('k3s-agent.service', '').replaceAll('\n', '\n    ')}
+`;
+
+/** k3s-io/k3s-ansible 1.3.0: the install script's units, and config.yaml on servers. */
 export const k3sAnsible: Tool = {
   inventory,
   rerun: (run) => site(run, k3sAnsible),

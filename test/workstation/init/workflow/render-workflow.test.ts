@@ -8,25 +8,13 @@ import { declaredInputs } from '#cli/action-inputs.js';
 import { readChoices, withEarlierChoices } from '#workstation/init/workflow/choices.js';
 import { choicesIn } from '#workstation/init/workflow/existing-workflow.js';
 import { NETWORKS, suggestNetwork } from '#workstation/init/workflow/network.js';
-import { renderNightly, renderWorkflow, type WorkflowSpec } from '#workstation/init/workflow/render-workflow.js';
+import { renderNightly, renderWorkflow } from '#workstation/init/workflow/render-workflow.js';
 import { triggerPaths } from '#workstation/init/workflow/trigger-paths.js';
 import { namesFor } from '#workstation/init/workflow/workflow-names.js';
 import { sectionOf } from '../../../docs/markdown.js';
 import { workflowProblems } from '../../../helpers/workflow-schema.js';
 import { INI, projectOf } from '../layouts.js';
-
-const SPEC: WorkflowSpec = {
-  action: 'octo/fleet-role@v1',
-  network: 'public',
-  branch: '1.10',
-  paths: ['hosts.ini'],
-  inputs: { inventory: 'a: b #c' },
-  sshUser: 'ops',
-  comment: true,
-  passwords: ['become-password', 'vault-password'],
-  plansWithVault: false,
-  sopsJobs: [],
-};
+import { SPEC } from './spec.js';
 
 const WITH_HOSTS = Object.keys(NETWORKS).filter((network) => network !== 'terminal');
 

@@ -70,6 +70,58 @@ var ansible_config = __webpack_require__(29708);
 // EXTERNAL MODULE: ./lib/workstation/environment/ssh-settings.js
 var ssh_settings = __webpack_require__(79377);
 ;// CONCATENATED MODULE: ./lib/workstation/init/access/logins.js
+var __addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
+    if (value !== null && value !== void 0) {
+        if (typeof value !== "object" && typeof value !== "function") throw new TypeError("Object expected.");
+        var dispose, inner;
+        if (async) {
+            if (!Symbol.asyncDispose) throw new TypeError("Symbol.asyncDispose is not defined.");
+            dispose = value[Symbol.asyncDispose];
+        }
+        if (dispose === void 0) {
+            if (!Symbol.dispose) throw new TypeError("Symbol.dispose is not defined.");
+            dispose = value[Symbol.dispose];
+            if (async) inner = dispose;
+        }
+        if (typeof dispose !== "function") throw new TypeError("Object not disposable.");
+        if (inner) dispose = function() { try { inner.call(this); } catch (e) { return Promise.reject(e); } };
+        env.stack.push({ value: value, dispose: dispose, async: async });
+    }
+    else if (async) {
+        env.stack.push({ async: true });
+    }
+    return value;
+};
+var __disposeResources = (undefined && undefined.__disposeResources) || (function (SuppressedError) {
+    return function (env) {
+        function fail(e) {
+            env.error = env.hasError ? new SuppressedError(e, env.error, "An error was suppressed during disposal.") : e;
+            env.hasError = true;
+        }
+        var r, s = 0;
+        function next() {
+            while (r = env.stack.pop()) {
+                try {
+                    if (!r.async && s === 1) return s = 0, env.stack.push(r), Promise.resolve().then(next);
+                    if (r.dispose) {
+                        var result = r.dispose.call(r.value);
+                        if (r.async) return s |= 2, Promise.resolve(result).then(next, function(e) { fail(e); return next(); });
+                    }
+                    else s |= 1;
+                }
+                catch (e) {
+                    fail(e);
+                }
+            }
+            if (s === 1) return env.hasError ? Promise.reject(env.error) : Promise.resolve();
+            if (env.hasError) throw env.error;
+        }
+        return next();
+    };
+})(typeof SuppressedError === "function" ? SuppressedError : function (error, suppressed, message) {
+    var e = new Error(message);
+    return e.name = "SuppressedError", e.error = error, e.suppressed = suppressed, e;
+});
 
 
 
@@ -168,32 +220,36 @@ function parseHop(hop, jumps) {
     return { name: host, connection: { ...account, type: 'ssh', become: false, keyFile: null, options } };
 }
 async function effectiveSettings(hosts, { temp, logger, workstation }) {
-    const options = {
-        temp,
-        logger,
-        workstation,
-        privateKeys: [],
-        knownHosts: null,
-        sshUser: null,
-        useInventoryKeyFiles: false,
-    };
-    const directory = (0,external_node_fs_.mkdtempSync)((0,external_node_path_.join)(temp, 'fleet-role-'));
-    const cwd = (0,external_node_path_.join)(directory, 'ssh');
-    const read = async ({ name, connection }) => {
-        const args = ['-G', ...(0,client/* sshArguments */.dP)(name, connection, options)];
-        const { stdout } = await (0,external_node_util_.promisify)(external_node_child_process_.execFile)('ssh', args, { cwd }).catch((error) => {
-            throw new errors/* UserError */.yo(`Cannot read the SSH settings for ${name}: ${error.stderr?.trim() || error.message}. Check the OpenSSH client and its configuration.`);
-        });
-        return new Map([...stdout.matchAll(/^(\w+) (.*)$/gm)].map(([, key = '', value = '']) => [key, value]));
-    };
-    const limit = (0,p_limit/* default */.A)(2 * (0,external_node_os_.availableParallelism)());
+    const env_1 = { stack: [], error: void 0, hasError: false };
     try {
+        const options = {
+            temp,
+            logger,
+            workstation,
+            privateKeys: [],
+            knownHosts: null,
+            sshUser: null,
+            useInventoryKeyFiles: false,
+        };
+        const directory = __addDisposableResource(env_1, (0,external_node_fs_.mkdtempDisposableSync)((0,external_node_path_.join)(temp, 'fleet-role-')), false);
+        const cwd = (0,external_node_path_.join)(directory.path, 'ssh');
+        const read = async ({ name, connection }) => {
+            const args = ['-G', ...(0,client/* sshArguments */.dP)(name, connection, options)];
+            const { stdout } = await (0,external_node_util_.promisify)(external_node_child_process_.execFile)('ssh', args, { cwd }).catch((error) => {
+                throw new errors/* UserError */.yo(`Cannot read the SSH settings for ${name}: ${error.stderr?.trim() || error.message}. Check the OpenSSH client and its configuration.`);
+            });
+            return new Map([...stdout.matchAll(/^(\w+) (.*)$/gm)].map(([, key = '', value = '']) => [key, value]));
+        };
+        const limit = (0,p_limit/* default */.A)(2 * (0,external_node_os_.availableParallelism)());
         (0,client/* writeSshFiles */.RO)(cwd, options);
-        return new Map(await limit.map(hosts, async (host) => [host, await read(host)]));
+        return new Map(await limit.map(hosts, async (host) => [host, await read(host)]).finally(limit.clearQueue));
+    }
+    catch (e_1) {
+        env_1.error = e_1;
+        env_1.hasError = true;
     }
     finally {
-        limit.clearQueue();
-        (0,external_node_fs_.rmSync)(directory, { recursive: true, force: true });
+        __disposeResources(env_1);
     }
 }
 
@@ -645,8 +701,7 @@ function keepPlaybookLines(document, text) {
         if (name in own.with)
             document.setIn([...path, 'with', name], own.with[name]);
     for (const [name, value] of Object.entries(own.env ?? {}))
-        if (name !== 'SOPS_AGE_KEY')
-            document.setIn([...path, 'env', name], value);
+        document.setIn([...path, 'env', name], value);
     const isGenerated = ({ name, uses }) => name === INSTALL_SOPS || String(uses).startsWith('tailscale/');
     const copy = (part) => part.filter((step) => !isGenerated(step)).map((step) => document.createNode(step));
     const index = steps.indexOf(own);
@@ -897,6 +952,9 @@ function choicesIn(text) {
     if (loginServer === undefined || loginServer.includes('${{'))
         return choices;
     return { ...choices, loginServer };
+}
+function hasCommand(text) {
+    return readJob(text, 'hosts').ownStep('with', 'command') !== '';
 }
 function findOwnRunner(text) {
     const { labels } = readJob(text, 'hosts');
@@ -1625,9 +1683,9 @@ function chooseDecryption(earlier, project, { vaultPassword, becomePassword }, {
         passwords.add('vault-password');
     if (becomePassword !== null)
         passwords.add('become-password');
-    const keptJobs = sops.isLocked ? (earlier.sopsJobs ?? []) : [];
-    const sopsJobs = plansWith(hiddenBy.sops, keptJobs.includes('plan')) ? ['plan'] : [];
-    if (sopsJobs.length > 0 || sops.connects || keptJobs.includes('hosts'))
+    const sopsJobs = plansWith(hiddenBy.sops, sops.isLocked && earlier.sopsJobs?.includes('plan')) ? ['plan'] : [];
+    const isKept = (sops.isLocked || earlier.hasCommand) && earlier.sopsJobs?.includes('hosts');
+    if (sopsJobs.length > 0 || sops.connects || isKept)
         sopsJobs.push('hosts');
     const plansWithVault = plansWith(hiddenBy.vault, vaultPassword === null && earlier.plansWithVault);
     return { passwords: [...passwords].sort(), plansWithVault, sopsJobs };
@@ -2241,7 +2299,7 @@ async function findInstalledKeys(session, logins, store) {
 // EXTERNAL MODULE: ./lib/workstation/environment/paths.js
 var environment_paths = __webpack_require__(46013);
 ;// CONCATENATED MODULE: ./lib/workstation/init/access/known-hosts.js
-var __addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
+var known_hosts_addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
     if (value !== null && value !== void 0) {
         if (typeof value !== "object" && typeof value !== "function") throw new TypeError("Object expected.");
         var dispose, inner;
@@ -2263,7 +2321,7 @@ var __addDisposableResource = (undefined && undefined.__addDisposableResource) |
     }
     return value;
 };
-var __disposeResources = (undefined && undefined.__disposeResources) || (function (SuppressedError) {
+var known_hosts_disposeResources = (undefined && undefined.__disposeResources) || (function (SuppressedError) {
     return function (env) {
         function fail(e) {
             env.error = env.hasError ? new SuppressedError(e, env.error, "An error was suppressed during disposal.") : e;
@@ -2307,7 +2365,7 @@ async function updateKnownHosts({ io, settings }, logins, stored) {
         const effective = await effectiveSettings(logins, io);
         const lines = new Set(stored.split('\n').map((line) => line.trim()));
         const missing = [];
-        const directory = __addDisposableResource(env_1, (0,external_node_fs_.mkdtempDisposableSync)((0,external_node_path_.join)(io.temp, 'fleet-role-')), false);
+        const directory = known_hosts_addDisposableResource(env_1, (0,external_node_fs_.mkdtempDisposableSync)((0,external_node_path_.join)(io.temp, 'fleet-role-')), false);
         const [storedFile, givenFile] = [(0,external_node_path_.join)(directory.path, 'stored'), (0,external_node_path_.join)(directory.path, 'given')];
         (0,external_node_fs_.writeFileSync)(storedFile, stored);
         (0,external_node_fs_.writeFileSync)(givenFile, settings.sshKnownHosts ?? '');
@@ -2332,7 +2390,7 @@ async function updateKnownHosts({ io, settings }, logins, stored) {
         env_1.hasError = true;
     }
     finally {
-        __disposeResources(env_1);
+        known_hosts_disposeResources(env_1);
     }
 }
 function findTrusted(local, givenFile) {
@@ -3289,7 +3347,8 @@ async function draftWorkflow(session, github, project, names, given) {
     if (unwritable !== undefined)
         throw new errors/* UserError */.yo(`${unwritable} is ignored by git, or its path is not a regular one. Correct .gitignore or remove the link.`);
     const before = checkout.read(names.path);
-    const earlier = choicesIn(before ?? '');
+    const earlierText = before ?? '';
+    const earlier = choicesIn(earlierText);
     const chosen = withEarlierChoices(given, earlier);
     const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
     const choices = await completeChoices(chosen, project, access, session, github, names.path);
@@ -3297,10 +3356,13 @@ async function draftWorkflow(session, github, project, names, given) {
     const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
     const spec = {
         ...choices,
-        ...chooseDecryption(earlier, project, session.settings, { environment, isProtected }),
+        ...chooseDecryption({ ...earlier, hasCommand: hasCommand(earlierText) }, project, session.settings, {
+            environment,
+            isProtected,
+        }),
         environment,
         recordsDeployments: Boolean(github?.isEnterpriseServer || earlier.recordsDeployments),
-        earlierText: before ?? '',
+        earlierText,
     };
     const rendered = renderWorkflow(spec, names);
     const isCurrent = before !== null && withoutDigestLine(before) === withoutDigestLine(rendered);

@@ -800,7 +800,7 @@ const OPTIONS = {
     '--plan-runs-on <labels>': 'Comma-separated labels of the runner that plans pull requests. Default: ubuntu-latest.',
     '--action <reference>': 'OWNER/REPOSITORY@REF of the Action, or its git URL with #SHA. Defaults to the origin of this copy.',
     '--no-workflow': 'Write no workflow, and print the steps for applying from this terminal.',
-    '--overwrite': 'Replace an existing workflow file, including any edits of yours.',
+    '--overwrite': "Replace an existing workflow file, including your edits other than a playbook's lines.",
     '--remove': "Revoke the workflow's key on the hosts, and delete its secrets.",
     '--lost': 'Declare that OLD is dead, so that the apply removes it from etcd even if it cannot be reached or changed.',
     '-y, --yes': 'Do not ask for confirmation.',

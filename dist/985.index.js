@@ -49477,7 +49477,7 @@ function settingEdits(edit) {
         return [];
     const hosts = edits.map(({ host }) => host);
     const variables = [...new Set(edits.flatMap((each) => each.variables))];
-    const verb = variables.some((name) => name.startsWith(fleet_variables/* PREFIX */.H3)) ? 'may change' : 'changes';
+    const verb = edits.some(({ isInDoubt }) => isInDoubt) ? 'may change' : 'changes';
     const sentences = [
         `The edit of ${(0,lists/* formatList */.ki)(variables)} ${verb} the k3s settings of ${(0,lists/* formatList */.ki)(hosts)}, which an apply does not write.`,
     ];
@@ -49486,7 +49486,7 @@ function settingEdits(edit) {
     if (edits.some(({ removesLabel }) => removesLabel))
         sentences.push('k3s never removes a label from a Node, so remove it with kubectl label too.');
     if (edits.some(({ movesData }) => movesData))
-        sentences.push('k3s would start with an empty data directory, so revert that edit unless you have moved the data.');
+        sentences.push('k3s does not move its data to another data directory, so revert such an edit unless you move the data yourself.');
     const isDetectable = edits.every((each) => each.isDetectable);
     const critical = edits.flatMap((each) => each.critical);
     sentences.push((0,advice/* adviseOnSettings */.xk)(edit.after, { isDetectable, critical, awaitsApply: true }));
@@ -49521,11 +49521,8 @@ function compareSettings(edit, { old, host }) {
         return [];
     const flags = changed.map(({ flag }) => flag);
     const written = before.map((each) => ({ ...each, place: (0,compare_flags/* placeOf */.$t)(each) }));
-    const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]);
-    const critical = [
-        ...(0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)),
-        ...(0,critical_flags/* listCriticalFlagsIn */.qE)(inDoubt.join()),
-    ];
+    const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]).join();
+    const critical = [...(0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)), ...(0,critical_flags/* listCriticalFlagsIn */.qE)(inDoubt)];
     if (unread.includes(NETWORK_POLICY))
         critical.push('disable-network-policy');
     return [
@@ -49537,7 +49534,9 @@ function compareSettings(edit, { old, host }) {
             changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
             removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),
             movesData: changed.some(({ flag, value }) => flag === 'data-dir' && value !== node_flags/* DEFAULT_DATA_DIR */.T6) ||
+                inDoubt.includes('data-dir') ||
                 unread.includes(DATA_DIRECTORY),
+            isInDoubt: templates.length > 0 || variables.some((name) => name.startsWith(fleet_variables/* PREFIX */.H3)),
         },
     ];
 }

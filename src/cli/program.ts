@@ -107,7 +107,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--action <reference>':
     'OWNER/REPOSITORY@REF of the Action, or its git URL with #SHA. Defaults to the origin of this copy.',
   '--no-workflow': 'Write no workflow, and print the steps for applying from this terminal.',
-  '--overwrite': 'Replace an existing workflow file, including any edits of yours.',
+  '--overwrite': "Replace an existing workflow file, including your edits other than a playbook's lines.",
   '--remove': "Revoke the workflow's key on the hosts, and delete its secrets.",
   '--lost': 'Declare that OLD is dead, so that the apply removes it from etcd even if it cannot be reached or changed.',
   '-y, --yes': 'Do not ask for confirmation.',

@@ -114,7 +114,7 @@ compare('`restart --only-outdated --dry-run` for the agents, by hosts', 20, asyn
   session.commit();
   await session.run('apply --yes');
   const restart = () => session.run([...recipe('--only-outdated'), '--dry-run']);
-  return ownSeconds(async () => expect(await restart()).toMatch(new RegExp(`${hosts - 3}\\s+nodes`)));
+  return ownSeconds(async () => expect(await restart()).toContain(`n4, n5, n6, n7, n8 and ${hosts - 8} more`));
 });
 
 compare('`upgrade --dry-run` on 100 hosts, by pods', 1000, async (pods) => {

@@ -36,13 +36,14 @@ async function createStandIns(): Promise<{ source: string; programs: string }> {
   return { source: `git+file://${folder},${commit.trim()}`, programs: join(folder, 'bin') };
 }
 
-/** The workstation's `main` has to be applied. `agentToken` is the token with which the agent has joined. */
+/** The workstation's commit has to be applied, and becomes `main`. `agentToken` is the token with which the agent has joined. */
 export async function expectFormToRunPlaybook(newUser: NewUser, agent: string, agentToken: string): Promise<void> {
   const { fleet, origin, workstation: user } = newUser;
   const { source, programs } = await createStandIns();
   // The installed Ansible has no plugin for SOPS, so the login user is repeated here.
   const variables =
     'ansible_user: fleet\nagent_config_yaml: |\n  token: {{ joins_with }}\n  kubelet-arg: max-pods=200\n';
+  await user.git('switch', '--quiet', '--force-create', 'main');
   await user.commit({
     'ansible/group_vars/agent/main.yml': variables,
     'ansible/group_vars/agent/vault.yml': encrypted(`joins_with: ${agentToken}\n`, PASSWORD),

@@ -46,6 +46,7 @@ interface SettingEdit {
   readonly changesTaint: boolean;
   readonly removesLabel: boolean;
   readonly movesData: boolean;
+  readonly isInDoubt: boolean;
 }
 
 /** One warning for all hosts that keep their role. It names no value, which may be a secret. */
@@ -54,8 +55,7 @@ export function settingEdits(edit: Edit): readonly Warning[] {
   if (edits[0] === undefined) return [];
   const hosts = edits.map(({ host }) => host);
   const variables = [...new Set(edits.flatMap((each) => each.variables))];
-  // Most of the collection's variables count only because they are not known to be harmless.
-  const verb = variables.some((name) => name.startsWith(PREFIX)) ? 'may change' : 'changes';
+  const verb = edits.some(({ isInDoubt }) => isInDoubt) ? 'may change' : 'changes';
   const sentences = [
     `The edit of ${formatList(variables)} ${verb} the k3s settings of ${formatList(hosts)}, which an apply does not write.`,
   ];
@@ -66,7 +66,9 @@ export function settingEdits(edit: Edit): readonly Warning[] {
   if (edits.some(({ removesLabel }) => removesLabel))
     sentences.push('k3s never removes a label from a Node, so remove it with kubectl label too.');
   if (edits.some(({ movesData }) => movesData))
-    sentences.push('k3s would start with an empty data directory, so revert that edit unless you have moved the data.');
+    sentences.push(
+      'k3s does not move its data to another data directory, so revert such an edit unless you move the data yourself.',
+    );
   const isDetectable = edits.every((each) => each.isDetectable);
   const critical = edits.flatMap((each) => each.critical);
   sentences.push(adviseOnSettings(edit.after, { isDetectable, critical, awaitsApply: true }));
@@ -105,11 +107,8 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   const flags = changed.map(({ flag }) => flag);
   const written = before.map((each) => ({ ...each, place: placeOf(each) }));
   // An edited template may change every critical flag that it, or a variable in it, spells out.
-  const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]);
-  const critical = [
-    ...listCriticalChanges(flags, after, before.filter(isComparable)),
-    ...listCriticalFlagsIn(inDoubt.join()),
-  ];
+  const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]).join();
+  const critical = [...listCriticalChanges(flags, after, before.filter(isComparable)), ...listCriticalFlagsIn(inDoubt)];
   if (unread.includes(NETWORK_POLICY)) critical.push('disable-network-policy');
   return [
     {
@@ -121,7 +120,10 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
       movesData:
         changed.some(({ flag, value }) => flag === 'data-dir' && value !== DEFAULT_DATA_DIR) ||
+        inDoubt.includes('data-dir') ||
         unread.includes(DATA_DIRECTORY),
+      // Most of the collection's variables count only because they are not known to be harmless.
+      isInDoubt: templates.length > 0 || variables.some((name) => name.startsWith(PREFIX)),
     },
   ];
 }

@@ -3,7 +3,7 @@
 // inventory has to set it.
 
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -171,8 +171,8 @@ export async function effectiveSettings<T extends Target>(
     sshUser: null,
     useInventoryKeyFiles: false,
   };
-  const directory = mkdtempSync(join(temp, 'fleet-role-'));
-  const cwd = join(directory, 'ssh');
+  using directory = mkdtempDisposableSync(join(temp, 'fleet-role-'));
+  const cwd = join(directory.path, 'ssh');
   const read = async ({ name, connection }: Target): Promise<ReadonlyMap<string, string>> => {
     const args = ['-G', ...sshArguments(name, connection, options)];
     const { stdout } = await promisify(execFile)('ssh', args, { cwd }).catch((error: Error & { stderr?: string }) => {
@@ -183,11 +183,6 @@ export async function effectiveSettings<T extends Target>(
     return new Map([...stdout.matchAll(/^(\w+) (.*)$/gm)].map(([, key = '', value = '']) => [key, value]));
   };
   const limit = pLimit(2 * availableParallelism());
-  try {
-    writeSshFiles(cwd, options);
-    return new Map(await limit.map(hosts, async (host) => [host, await read(host)] as const));
-  } finally {
-    limit.clearQueue();
-    rmSync(directory, { recursive: true, force: true });
-  }
+  writeSshFiles(cwd, options);
+  return new Map(await limit.map(hosts, async (host) => [host, await read(host)] as const).finally(limit.clearQueue));
 }

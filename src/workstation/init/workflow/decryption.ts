@@ -14,7 +14,7 @@ export function planGetsKey(hidden: Hidden, areSecretsConfined: boolean): boolea
 }
 
 export function chooseDecryption(
-  earlier: Partial<Decryption>,
+  earlier: Partial<Decryption> & { readonly hasCommand?: boolean },
   project: Project,
   { vaultPassword, becomePassword }: Settings,
   { environment, isProtected }: { readonly environment: string | undefined; readonly isProtected: boolean },
@@ -29,9 +29,10 @@ export function chooseDecryption(
   if (vaultPassword !== null || earlier.plansWithVault || logsInWithVault(project)) passwords.add('vault-password');
   if (becomePassword !== null) passwords.add('become-password');
 
-  const keptJobs = sops.isLocked ? (earlier.sopsJobs ?? []) : [];
-  const sopsJobs: Job[] = plansWith(hiddenBy.sops, keptJobs.includes('plan')) ? ['plan'] : [];
-  if (sopsJobs.length > 0 || sops.connects || keptJobs.includes('hosts')) sopsJobs.push('hosts');
+  const sopsJobs: Job[] = plansWith(hiddenBy.sops, sops.isLocked && earlier.sopsJobs?.includes('plan')) ? ['plan'] : [];
+  // The owner's playbook may read a SOPS file that fleet-role does not need.
+  const isKept = (sops.isLocked || earlier.hasCommand) && earlier.sopsJobs?.includes('hosts');
+  if (sopsJobs.length > 0 || sops.connects || isKept) sopsJobs.push('hosts');
 
   const plansWithVault = plansWith(hiddenBy.vault, vaultPassword === null && earlier.plansWithVault);
   return { passwords: [...passwords].sort(), plansWithVault, sopsJobs };

@@ -13,7 +13,7 @@ import type { InitSession } from '../session.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
 import { chooseDecryption } from './decryption.js';
 import { withoutDigestLine } from './digest-line.js';
-import { choicesIn, isReplaceable } from './existing-workflow.js';
+import { choicesIn, hasCommand, isReplaceable } from './existing-workflow.js';
 import { renderNightly, renderWorkflow, type WorkflowSpec } from './render-workflow.js';
 import type { Names } from './workflow-names.js';
 
@@ -46,7 +46,8 @@ export async function draftWorkflow(
       `${unwritable} is ignored by git, or its path is not a regular one. Correct .gitignore or remove the link.`,
     );
   const before = checkout.read(names.path);
-  const earlier = choicesIn(before ?? '');
+  const earlierText = before ?? '';
+  const earlier = choicesIn(earlierText);
   const chosen = withEarlierChoices(given, earlier);
   const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
   const choices = await completeChoices(chosen, project, access, session, github, names.path);
@@ -54,10 +55,13 @@ export async function draftWorkflow(
   const environment = earlier.environment ?? (isProtected ? names.environment : undefined);
   const spec: WorkflowSpec = {
     ...choices,
-    ...chooseDecryption(earlier, project, session.settings, { environment, isProtected }),
+    ...chooseDecryption({ ...earlier, hasCommand: hasCommand(earlierText) }, project, session.settings, {
+      environment,
+      isProtected,
+    }),
     environment,
     recordsDeployments: Boolean(github?.isEnterpriseServer || earlier.recordsDeployments),
-    earlierText: before ?? '',
+    earlierText,
   };
 
   const rendered = renderWorkflow(spec, names);

@@ -24,8 +24,7 @@ export function keepPlaybookLines(document: Document, text: string): void {
   const { items } = document.getIn(STEPS) as YAMLSeq;
   const path = [...STEPS, items.length - 1];
   for (const name of INPUTS) if (name in own.with) document.setIn([...path, 'with', name], own.with[name]);
-  for (const [name, value] of Object.entries(own.env ?? {}))
-    if (name !== 'SOPS_AGE_KEY') document.setIn([...path, 'env', name], value);
+  for (const [name, value] of Object.entries(own.env ?? {})) document.setIn([...path, 'env', name], value);
   const isGenerated = ({ name, uses }: Step): boolean => name === INSTALL_SOPS || String(uses).startsWith('tailscale/');
   const copy = (part: readonly Step[]): unknown[] =>
     part.filter((step) => !isGenerated(step)).map((step) => document.createNode(step));

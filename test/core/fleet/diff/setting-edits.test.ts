@@ -64,8 +64,9 @@ test.each([
 test.each([
   [{}, ofAgents('--node-taint gpu=true:NoSchedule'), /kubectl taint/],
   [ofAgents('--node-label a=1,b=2'), ofAgents('--node-label a=1'), /kubectl label/],
-  [{}, { all: { k3s_server_location: '/srv/k3s' } }, /empty data directory, so revert/],
-  [{}, ofAgents('--data-dir /srv/k3s'), /empty data directory, so revert/],
+  [{}, { all: { k3s_server_location: '/srv/k3s' } }, /data directory, so revert/],
+  [{}, ofAgents('--data-dir /srv/k3s'), /data directory, so revert/],
+  [{}, ofAgents('{% if big %}--data-dir /srv{% endif %}'), /may change .* data directory, so revert/],
   [{}, ofServers('--disable servicelb'), /All servers must agree on --disable=servicelb/],
   [{}, ofServers('--cluster-cidr 10.52.0.0/16'), /All servers must agree on --cluster-cidr\./],
 ])('the edit from %j to %j needs more than a restart', (before, after, caution) => {

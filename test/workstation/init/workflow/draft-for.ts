@@ -25,7 +25,7 @@ export function repositoryWith(settings: Partial<Protection>, isAdministrator = 
 /** The workflow that init drafts for inventory.yml. Without `protection`, it does not ask GitHub. */
 export async function draftFor(
   protection: Partial<Protection> | null,
-  { server = 'github.com', files = {}, vaultPassword = null, sops = undefined } = {},
+  { server = 'github.com', files = {}, vaultPassword = null, sops = undefined, options = {} } = {},
 ): Promise<string> {
   const root = realpathSync(await temporaryFolder('draft'));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -37,7 +37,7 @@ export async function draftFor(
   const session = {
     io: { temp: root, logger: { debug() {} } },
     checkout: project.checkout,
-    options: {},
+    options,
     questions: null,
     settings: { vaultPassword, becomePassword: null },
   };

@@ -8,6 +8,7 @@ import { renderWorkflow } from '#workstation/init/workflow/render-workflow.js';
 import { DEFAULT_NAMES } from '#workstation/init/workflow/workflow-names.js';
 import { withPlaybookLines } from '../../../helpers/playbook-lines.js';
 import { workflowProblems } from '../../../helpers/workflow-schema.js';
+import { draftFor } from './draft-for.js';
 import { SPEC } from './spec.js';
 import { fieldsOf, inputsOf } from './workflow-inputs.js';
 
@@ -30,7 +31,7 @@ test.each(['k3s-ansible', 'collection'])(
     const settingsFor = (form) => readSettings((name) => inputsOf(workflow)(form)[name] ?? '');
     const { limitedPlaybook, restartOptions = '' } = TOOLS[tool];
     const command = expect.stringMatching(
-      `^ansible-playbook ${limitedPlaybook} -i hosts.yml --limit .*${restartOptions}`,
+      `&& ansible-playbook ${limitedPlaybook} -i hosts.yml --limit .*${restartOptions}`,
     );
     expect(settingsFor({ mode: 'restart', playbook: true })).toMatchObject({ command, allowUnchanged: true });
     expect(settingsFor({ mode: 'restart', 'only-outdated': true })).toMatchObject({ command, allowUnchanged: false });
@@ -57,9 +58,13 @@ test.each([{ network: 'headscale' }, { environment: 'fleet' }, { sopsJobs: ['hos
   },
 );
 
-test('a workflow that no longer needs sops keeps neither its step nor its key', () => {
-  const rewritten = renderWorkflow({ ...PLAIN, earlierText: edited({ ...PLAIN, sopsJobs: ['hosts'] }) });
-  expect(withoutDigestLine(rewritten)).toBe(withoutDigestLine(edited(PLAIN)));
+test('a SOPS key that only the playbook needs stays, and gets the step that installs sops', async () => {
+  const workflow = `${withPlaybookLines(await draftFor(null))}          SOPS_AGE_KEY: \${{ secrets.FLEET_SOPS_AGE_KEY }}\n`;
+  const steps = stepsOf(
+    await draftFor(null, { files: { [DEFAULT_NAMES.path]: workflow }, options: { overwrite: true } }),
+  );
+  expect(steps.map(({ name }) => name)).toEqual(['Install sops', 'Install Ansible', undefined]);
+  expect(steps.at(-1).env).toEqual(stepsOf(workflow).at(-1).env);
 });
 
 test("an owner's further steps stay on their side of fleet-role's, whose choices are still read", () => {

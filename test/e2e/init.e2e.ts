@@ -69,7 +69,7 @@ stage('init refuses an inventory that contradicts the running cluster', async ()
 });
 
 stage('init opens a pull request that plans the adoption, and tests the access', async () => {
-  const output = await newUser.init([['Age key', `${ageKey}\r`]]);
+  const output = await newUser.init(['Age key', `${ageKey}\r`]);
   expect(output).not.toContain('Warning:');
   expect(await user.git('status', '--porcelain')).toBe('');
   expect(origin.github.checkRuns.at(-1)).toMatchObject({

@@ -59,12 +59,13 @@ export class NewUser {
   }
 
   /** Runs init on a terminal, and accepts what it suggests. */
-  async init(replies: readonly Reply[] = [], options: readonly string[] = []): Promise<string> {
+  async init(...replies: readonly Reply[]): Promise<string> {
     const words = ['init', '--comment', '--runs-on', 'fleet-host', '--action', ACTION, ...this.sshConfig];
-    const { code, output } = await this.workstation.terminal(
-      [...words, ...options],
-      [['Log in', '\r'], ['Continue?', '\r'], ...replies],
-    );
+    const { code, output } = await this.workstation.terminal(words, [
+      ['Log in', '\r'],
+      ['Continue?', '\r'],
+      ...replies,
+    ]);
     expect(code, output).toBe(0);
     return output;
   }

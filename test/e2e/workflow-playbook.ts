@@ -49,7 +49,12 @@ export async function expectFormToRunPlaybook(newUser: NewUser, agent: string, a
     'ansible/group_vars/agent/vault.yml': encrypted(`joins_with: ${agentToken}\n`, PASSWORD),
   });
   await user.git('push', '--quiet', 'origin', 'main');
-  await newUser.init([], ['--vault-password-file', await user.write('../vault-password', PASSWORD)]);
+  const replies = [
+    ['Vault password', `${PASSWORD}\r`],
+    ['Continue?', '\r'],
+  ] as const;
+  const { code, output } = await user.terminal(['init', '-J', ...newUser.sshConfig], replies);
+  expect(code, output).toBe(0);
   const { before } = await newUser.github.merge();
   await user.git('switch', '--quiet', 'main');
   await user.git('pull', '--quiet', 'origin', 'main');
@@ -65,7 +70,7 @@ export async function expectFormToRunPlaybook(newUser: NewUser, agent: string, a
   const form = { mode: 'restart', 'only-outdated': 'true' };
   const log = await newUser.workflow(plainEvent('workflow_dispatch', after), form, programs);
   expect(log).toMatch(new RegExp(`${agent} +: ok=1 +changed=1`));
-  expect(origin.github.checkRuns.at(-1)).toMatchObject({ title: `Done: Restart k3s on ${agent}.` });
+  expect(origin.github.checkRuns.at(-1)).toMatchObject({ title: `Done: Your command ran for ${agent}.` });
   expect(await fleet.kubectl(`get node ${agent} -o yaml`)).toContain('max-pods=200');
   expect(await fleet.machine(agent).read('/etc/rancher/k3s/config.yaml')).toContain(`token: ${agentToken}`);
   expect(log).not.toContain(agentToken);

@@ -6,8 +6,8 @@ import { ROOT } from '../helpers/workstation.js';
 // A developer's machine has more programs than the workflows' container, so a test that needs one of them passes there.
 
 /** In the image node:24-bookworm. */
-const PREINSTALLED = `/bin/sh bash chmod chown chpasswd cp dpkg-query env flock install ldd npm nsenter rm script sh
-  tar unshare useradd userdel which`.split(/\s+/);
+const PREINSTALLED = `/bin/sh bash chmod chown chpasswd cp dpkg-query env flock grep install ldd npm nsenter rm script
+  sh tar unshare useradd userdel which`.split(/\s+/);
 
 /** The programs whose package has another name. */
 const PACKAGE_OF: Readonly<Record<string, string>> = {

@@ -60,21 +60,21 @@ function listDownloads(matrix: object): readonly string[] {
     .map((step) => evaluate({ ...env, ...step.env }.K3S_VERSION, { matrix }));
 }
 
-const [STABLE, NEXT] = listDownloads(JOBS.find(({ scenario }) => scenario === 'maintenance-systemd'));
+const [PREVIOUS, STABLE] = listDownloads(JOBS.find(({ scenario }) => scenario === 'maintenance-systemd'));
 
 test('the systemd upgrade goes from 1.36 to 1.37, on a path that fleet-role accepts', () => {
-  expect([STABLE, NEXT].map(minorReleaseOf)).toEqual([36, 37]);
-  expect(checkUpgradePath(STABLE, NEXT, true)).toEqual([]);
-  expect(describeUncheckedRelease(NEXT)).toBeNull();
+  expect([PREVIOUS, STABLE].map(minorReleaseOf)).toEqual([36, 37]);
+  expect(checkUpgradePath(PREVIOUS, STABLE, true)).toEqual([]);
+  expect(describeUncheckedRelease(STABLE)).toBeNull();
 });
 
-test('every systemd scenario starts on the stable release, and one also on the oldest', () => {
+test('every systemd scenario runs the stable release, and one also on the oldest', () => {
   const jobs = JOBS.filter(({ layout }) => layout === 'k3s-ansible');
   expect(jobs.map((job) => [job.scenario, ...listDownloads(job)])).toEqual([
     ['lifecycle', STABLE],
     ['recover', STABLE],
     ['resize', STABLE],
-    ['maintenance-systemd', STABLE, NEXT],
+    ['maintenance-systemd', PREVIOUS, STABLE],
     ['lifecycle', OLDEST],
   ]);
 });
@@ -93,8 +93,8 @@ test('each job uploads its logs under a name of its own', () => {
 
 test("the test cluster's page installs and upgrades to the same releases as the workflow", () => {
   const page = read('docs/reference/test-cluster.md');
-  expect(parse(blocks('yaml', page)[0]).k3s_cluster.vars.k3s_version).toBe(STABLE);
-  expect(page).toContain(`k3s_version: ${NEXT}`);
+  expect(parse(blocks('yaml', page)[0]).k3s_cluster.vars.k3s_version).toBe(PREVIOUS);
+  expect(page).toContain(`k3s_version: ${STABLE}`);
 });
 
 // A job fails if the full suite no longer has its pair. If its filter also matches another file, that runs on real k3s.

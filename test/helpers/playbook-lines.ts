@@ -1,4 +1,8 @@
+import { renderWorkflow } from '#workstation/init/workflow/render-workflow.js';
 import { blocks, read } from '../docs/markdown.js';
+import { SPEC } from '../workstation/init/workflow/spec.js';
+
+type Tool = 'k3s-ansible' | 'collection';
 
 // Edits a workflow as an owner does who follows examples/workflow.
 
@@ -14,7 +18,7 @@ function optionalLines(job: string): string {
   return rows.join('');
 }
 
-export function withPlaybookLines(workflow: string, tool: 'k3s-ansible' | 'collection' = 'k3s-ansible'): string {
+export function withPlaybookLines(workflow: string, tool: Tool = 'k3s-ansible'): string {
   const start = workflow.lastIndexOf('      - uses: ');
   const [own, env = ''] = workflow.slice(start).split('        env:\n');
   const inventory = /^ +inventory: (.*)/m.exec(own)[1];
@@ -30,4 +34,9 @@ export function withPlaybookLines(workflow: string, tool: 'k3s-ansible' | 'colle
       ? text.replace(/^ +playbook=.*\n/m, () => COLLECTION).replace(/^ +command: .*\n/m, () => COLLECTION_COMMAND)
       : text;
   return forTool.replace('INVENTORY', inventory);
+}
+
+/** The workflow for the simulated hosts of `OnGitHub`. */
+export function generatedWithLines(tool: Tool): string {
+  return withPlaybookLines(renderWorkflow({ ...SPEC, branch: 'main', inputs: { inventory: 'inventory.yml' } }), tool);
 }

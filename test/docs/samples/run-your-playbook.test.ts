@@ -1,21 +1,12 @@
 import { expect, vi } from 'vitest';
-import { parse, stringify } from 'yaml';
 import { OK } from '#core/operations/step-result.js';
 import * as commandModule from '#engine/commands/maintenance/restart-operator-command.js';
-import { guideRecipe, guideRecipeInputs } from '../../helpers/playbooks.js';
+import { generatedWithLines } from '../../helpers/playbook-lines.js';
+import { guideRecipe } from '../../helpers/playbooks.js';
 import type { Simulation } from '../../model/clients.js';
 import { playbook } from '../../model/events.js';
 import { withMachine } from '../../model/fleet.js';
-import { blocks, read } from '../markdown.js';
 import { minis, type Operator, testTask } from './operator.js';
-
-/** The workflow from `init`, with the manual's inputs for this command. */
-function workflowWith(command: string): string {
-  const workflow = parse(read('src/workstation/init/workflow/workflow.yml'));
-  const inputs = blocks('yaml', read('docs/reference/playbooks.md'))[0].replace('COMMAND', () => command);
-  Object.assign(workflow.jobs.hosts.steps.at(-1).with, parse(inputs));
-  return stringify(workflow, { lineWidth: 0 });
-}
 
 /** Runs the recipe with the model's playbook in place of Ansible. k3s rejects the setting on the agent `broken`. */
 async function runPlaybook(operator: Operator, broken?: string): Promise<readonly string[]> {
@@ -35,8 +26,12 @@ async function runPlaybook(operator: Operator, broken?: string): Promise<readonl
     const exitCode = broken === undefined ? 0 : 1;
     await operator.session.run(guideRecipe(name, 'inventory.yml'), { exitCode, prepare: spyOnCommand });
   } else {
-    const workflow = workflowWith(guideRecipeInputs(name, 'inventory.yml').command);
-    const { check, log } = await operator.github.dispatch(workflow, { mode: 'restart' }, { prepare: spyOnCommand });
+    const workflow = generatedWithLines(operator.isOnMacs ? 'collection' : 'k3s-ansible');
+    const { check, log } = await operator.github.dispatch(
+      workflow,
+      { mode: 'restart', playbook: true },
+      { prepare: spyOnCommand },
+    );
     expect(check.conclusion, log).toBe(broken === undefined ? 'success' : 'failure');
   }
   return hosts;

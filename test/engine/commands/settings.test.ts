@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderWorkflow } from '#workstation/init/workflow/render-workflow.js';
-import { withPlaybookLines } from '../../helpers/playbook-lines.js';
-import { SPEC } from '../../workstation/init/workflow/spec.js';
+import { generatedWithLines } from '../../helpers/playbook-lines.js';
 import { settingsOwner } from './settings-owner.js';
 import { isGreen, textOf } from './upgrading-owner.js';
 
@@ -30,7 +28,7 @@ test('a setting is reported from its pull request until the form has brought it'
   const workflow = withPlaybookLines(
     renderWorkflow({ ...SPEC, branch: 'main', inputs: { inventory: 'inventory.yml' } }),
   );
-  const run = await on.dispatch(workflow, form, { prepare: standIn(hosts) });
+  const run = await on.dispatch(generatedWithLines('k3s-ansible'), form, { prepare: standIn(hosts) });
   expect([isGreen(run), hosts, on.github.issues]).toMatchObject([true, ['mini4', 'mini5'], [{ state: 'closed' }]]);
   expect(textOf(run)).not.toContain('setting-change');
   expect((await on.nightly()).check.title).toMatch(/every host matches .* release and the k3s settings that could/);

@@ -25,9 +25,6 @@ test('a setting is reported from its pull request until the form has brought it'
     /\[`examples\/workflow\/README\.md`\]\(https:\S+\/examples\/workflow\/README\.md\)/,
   );
   const hosts: string[] = [];
-  const workflow = withPlaybookLines(
-    renderWorkflow({ ...SPEC, branch: 'main', inputs: { inventory: 'inventory.yml' } }),
-  );
   const run = await on.dispatch(generatedWithLines('k3s-ansible'), form, { prepare: standIn(hosts) });
   expect([isGreen(run), hosts, on.github.issues]).toMatchObject([true, ['mini4', 'mini5'], [{ state: 'closed' }]]);
   expect(textOf(run)).not.toContain('setting-change');

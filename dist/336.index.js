@@ -686,12 +686,21 @@ const INSTALL_SOPS = 'Install sops';
 const STEPS = ['jobs', 'hosts', 'steps'];
 const FIELD = ['on', 'workflow_dispatch', 'inputs', 'playbook'];
 const INPUTS = ['command', 'allow-unchanged', 'step-timeout'];
+function readSteps(workflow) {
+    const node = workflow.getIn(STEPS);
+    return (0,dist/* isSeq */.oP)(node) ? node.toJS(workflow).filter(Boolean) : [];
+}
+function runsCommand(step) {
+    return step.with?.['ssh-known-hosts'] !== undefined && step.with.command !== undefined;
+}
+function hasCommand(text) {
+    return readSteps((0,dist/* parseDocument */.Tp)(text)).some(runsCommand);
+}
 function keepPlaybookLines(document, text) {
     const earlier = (0,dist/* parseDocument */.Tp)(text);
-    const node = earlier.getIn(STEPS);
-    const steps = (0,dist/* isSeq */.oP)(node) ? node.toJS(earlier).filter(Boolean) : [];
-    const own = steps.find((step) => step.with?.['ssh-known-hosts'] !== undefined);
-    if (own?.with?.command === undefined)
+    const steps = readSteps(earlier);
+    const own = steps.find(runsCommand);
+    if (own === undefined)
         return;
     if (earlier.hasIn(FIELD))
         document.setIn(FIELD, earlier.getIn(FIELD));
@@ -952,9 +961,6 @@ function choicesIn(text) {
     if (loginServer === undefined || loginServer.includes('${{'))
         return choices;
     return { ...choices, loginServer };
-}
-function hasCommand(text) {
-    return readJob(text, 'hosts').ownStep('with', 'command') !== '';
 }
 function findOwnRunner(text) {
     const { labels } = readJob(text, 'hosts');
@@ -3328,6 +3334,7 @@ async function completeChoices(chosen, project, access, { questions }, github, w
 }
 
 ;// CONCATENATED MODULE: ./lib/workstation/init/workflow/draft-workflow.js
+
 
 
 

@@ -8563,9 +8563,10 @@ function criticalFlagsOf(flags) {
     }
     return Object.fromEntries(critical);
 }
+const COMPARED_NAMES = Object.keys(criticalFlagsOf([]));
 function listCriticalFlagsIn(text) {
     const words = new Set(text.match(/[a-z][a-z\d-]*/g));
-    return Object.keys(criticalFlagsOf([])).filter((name) => name.split('=').every((word) => words.has(word)));
+    return COMPARED_NAMES.filter((name) => name.split('=').every((word) => words.has(word)));
 }
 function normalizeAddress(text) {
     const [address = '', prefix] = text.split('/');
@@ -49521,8 +49522,11 @@ function compareSettings(edit, { old, host }) {
         return [];
     const flags = changed.map(({ flag }) => flag);
     const written = before.map((each) => ({ ...each, place: (0,compare_flags/* placeOf */.$t)(each) }));
-    const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]).join();
-    const critical = [...(0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)), ...(0,critical_flags/* listCriticalFlagsIn */.qE)(inDoubt)];
+    const spelledOut = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]).join();
+    const critical = [
+        ...(0,compare_flags/* listCriticalChanges */.vx)(flags, after, before.filter(compare_flags/* isComparable */.n9)),
+        ...(0,critical_flags/* listCriticalFlagsIn */.qE)(spelledOut),
+    ];
     if (unread.includes(NETWORK_POLICY))
         critical.push('disable-network-policy');
     return [
@@ -49534,7 +49538,7 @@ function compareSettings(edit, { old, host }) {
             changesTaint: flags.includes('node-taint') || unread.some((name) => name.endsWith('taints')),
             removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => (0,node_flags/* replaces */.gx)(now, each))),
             movesData: changed.some(({ flag, value }) => flag === 'data-dir' && value !== node_flags/* DEFAULT_DATA_DIR */.T6) ||
-                inDoubt.includes('data-dir') ||
+                spelledOut.includes('data-dir') ||
                 unread.includes(DATA_DIRECTORY),
             isInDoubt: templates.length > 0 || variables.some((name) => name.startsWith(fleet_variables/* PREFIX */.H3)),
         },

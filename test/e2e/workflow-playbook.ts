@@ -36,7 +36,7 @@ async function createStandIns(): Promise<{ source: string; programs: string }> {
   return { source: `git+file://${folder},${commit.trim()}`, programs: join(folder, 'bin') };
 }
 
-/** The workstation's commit has to be applied, and becomes `main`. `agentToken` is the token with which the agent has joined. */
+/** The workstation's commit has to be applied, and becomes `main`. The agent has joined with `agentToken`. */
 export async function expectFormToRunPlaybook(newUser: NewUser, agent: string, agentToken: string): Promise<void> {
   const { fleet, origin, workstation: user } = newUser;
   const { source, programs } = await createStandIns();

@@ -82,10 +82,13 @@ export function criticalFlagsOf(flags: readonly Flag[]): CriticalFlags {
   return Object.fromEntries(critical);
 }
 
+/** As `CriticalFlags` names them, so `disable` appears with its value. */
+const COMPARED_NAMES = Object.keys(criticalFlagsOf([]));
+
 /** The critical flags that a text names, such as a template that cannot be evaluated. */
 export function listCriticalFlagsIn(text: string): readonly string[] {
   const words = new Set(text.match(/[a-z][a-z\d-]*/g));
-  return Object.keys(criticalFlagsOf([])).filter((name) => name.split('=').every((word) => words.has(word)));
+  return COMPARED_NAMES.filter((name) => name.split('=').every((word) => words.has(word)));
 }
 
 /** k3s parses addresses and ranges, so `FD00:0::/56` equals `fd00::/56`, and `10.42.0.1/16` equals `10.42.0.0/16`. */

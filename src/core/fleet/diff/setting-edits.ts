@@ -46,6 +46,7 @@ interface SettingEdit {
   readonly changesTaint: boolean;
   readonly removesLabel: boolean;
   readonly movesData: boolean;
+  /** The edit may leave k3s's settings as they are. */
   readonly isInDoubt: boolean;
 }
 
@@ -107,8 +108,11 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
   const flags = changed.map(({ flag }) => flag);
   const written = before.map((each) => ({ ...each, place: placeOf(each) }));
   // An edited template may change every critical flag that it, or a variable in it, spells out.
-  const inDoubt = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]).join();
-  const critical = [...listCriticalChanges(flags, after, before.filter(isComparable)), ...listCriticalFlagsIn(inDoubt)];
+  const spelledOut = templates.flatMap(({ flag, uses }) => [flag.flag, flag.value, ...uses.flatMap(textsOf)]).join();
+  const critical = [
+    ...listCriticalChanges(flags, after, before.filter(isComparable)),
+    ...listCriticalFlagsIn(spelledOut),
+  ];
   if (unread.includes(NETWORK_POLICY)) critical.push('disable-network-policy');
   return [
     {
@@ -120,7 +124,7 @@ function compareSettings(edit: Edit, { old, host }: Edit['kept'][number]): reado
       removesLabel: removed.some((each) => each.flag === 'node-label' && !after.some((now) => replaces(now, each))),
       movesData:
         changed.some(({ flag, value }) => flag === 'data-dir' && value !== DEFAULT_DATA_DIR) ||
-        inDoubt.includes('data-dir') ||
+        spelledOut.includes('data-dir') ||
         unread.includes(DATA_DIRECTORY),
       // Most of the collection's variables count only because they are not known to be harmless.
       isInDoubt: templates.length > 0 || variables.some((name) => name.startsWith(PREFIX)),

@@ -13,7 +13,8 @@ import type { InitSession } from '../session.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
 import { chooseDecryption } from './decryption.js';
 import { withoutDigestLine } from './digest-line.js';
-import { choicesIn, hasCommand, isReplaceable } from './existing-workflow.js';
+import { choicesIn, isReplaceable } from './existing-workflow.js';
+import { hasCommand } from './playbook-lines.js';
 import { renderNightly, renderWorkflow, type WorkflowSpec } from './render-workflow.js';
 import type { Names } from './workflow-names.js';
 

@@ -82,10 +82,6 @@ export function choicesIn(text: string): Partial<WorkflowSpec> {
   return { ...choices, loginServer };
 }
 
-export function hasCommand(text: string): boolean {
-  return readJob(text, 'hosts').ownStep('with', 'command') !== '';
-}
-
 /** The labels of the self-hosted runner of the job `hosts`, also in a workflow of the user's own. */
 export function findOwnRunner(text: string): Labels | undefined {
   const { labels } = readJob(text, 'hosts');

@@ -12,13 +12,26 @@ const STEPS = ['jobs', 'hosts', 'steps'];
 const FIELD = ['on', 'workflow_dispatch', 'inputs', 'playbook'];
 const INPUTS = ['command', 'allow-unchanged', 'step-timeout'];
 
-/** Adds them to `document`, in which fleet-role's step is the last one. `text` is the earlier workflow. */
+function readSteps(workflow: Document): readonly Step[] {
+  const node = workflow.getIn(STEPS);
+  return isSeq(node) ? node.toJS(workflow).filter(Boolean) : [];
+}
+
+/** Whether this is fleet-role's step, and the owner has given it a command. */
+function runsCommand(step: Step): step is Step & { readonly with: Values } {
+  return step.with?.['ssh-known-hosts'] !== undefined && step.with.command !== undefined;
+}
+
+export function hasCommand(text: string): boolean {
+  return readSteps(parseDocument(text)).some(runsCommand);
+}
+
+/** Copies the lines from `text`, the earlier workflow, to `document`, in which fleet-role's step is the last one. */
 export function keepPlaybookLines(document: Document, text: string): void {
   const earlier = parseDocument(text);
-  const node = earlier.getIn(STEPS);
-  const steps: readonly Step[] = isSeq(node) ? node.toJS(earlier).filter(Boolean) : [];
-  const own = steps.find((step) => step.with?.['ssh-known-hosts'] !== undefined);
-  if (own?.with?.command === undefined) return;
+  const steps = readSteps(earlier);
+  const own = steps.find(runsCommand);
+  if (own === undefined) return;
 
   if (earlier.hasIn(FIELD)) document.setIn(FIELD, earlier.getIn(FIELD));
   const { items } = document.getIn(STEPS) as YAMLSeq;

@@ -3,6 +3,7 @@ import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { command, until } from './command.js';
+import { listProcesses } from './processes.js';
 import { temporaryFolder } from './temporary.js';
 import type { TestUser } from './test-user.js';
 
@@ -113,17 +114,15 @@ export class Sshd {
     if (child === null) return;
     this.#process = null;
     const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
-    const children = await command('ps', ['-o', 'pid=', '--ppid', String(child.pid)]).catch(() => '');
+    const children = listProcesses().filter(({ parent }) => parent === child.pid);
     child.kill('SIGTERM');
     await exited;
     // Sessions are separate processes and outlive the listener.
-    for (const pid of children.split('\n').map(Number)) {
-      if (pid > 0) {
-        try {
-          process.kill(pid, 'SIGKILL');
-        } catch {
-          // The session has already exited.
-        }
+    for (const { pid } of children) {
+      try {
+        process.kill(pid, 'SIGKILL');
+      } catch {
+        // The session has already exited.
       }
     }
   }

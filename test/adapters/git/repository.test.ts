@@ -23,6 +23,7 @@ import {
   type Repository,
 } from '#adapters/git/repository.js';
 import { type GitRepository, GitServer } from '../../helpers/git-server.js';
+import { listProcesses } from '../../helpers/processes.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const TOKEN = 'ghs_16C7e42F292c6912E7710c838347Ae178B4a';
@@ -328,7 +329,9 @@ describe('a hostile repository', () => {
     const partial = clone('partial', '--filter=blob:none', '--no-checkout');
     git('-C', partial, 'config', 'remote.origin.uploadpack', `touch '${marker}'; git-upload-pack`);
     rmSync(marker, { force: true });
-    await expect(open('./partial').files(sha.two)).rejects.toThrow(/fetch-depth: 0/);
+    // Some releases of git fail to list a tree whose blobs are missing, and others fail only to read them.
+    const read = async () => (await open('./partial').files(sha.two)).read(['hosts']);
+    await expect(read()).rejects.toThrow(/fetch-depth: 0/);
     expect(existsSync(marker)).toBe(false);
   });
 
@@ -359,9 +362,8 @@ describe('a hostile repository', () => {
     }
     await expect(open('./hostile').files(tree)).rejects.toThrow(/more than \d+ bytes/);
     // The git child would keep running and slow down the other tests.
-    const running = execFileSync('ps', ['-A', '-ww', '-o', 'ppid=', '-o', 'pid=', '-o', 'args=']);
-    const ownChild = new RegExp(String.raw`^ *${process.pid} +(\d+) .+ ls-tree `, 'gm');
-    for (const [, pid] of running.toString().matchAll(ownChild)) process.kill(Number(pid));
+    for (const { pid, parent, command } of listProcesses())
+      if (parent === process.pid && command.includes(' ls-tree ')) process.kill(pid);
   });
 });
 

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { execute, Process } from '#adapters/hosts/ssh/process.js';
 import { frame, frameSession, frameToFinish } from '#adapters/hosts/ssh/script-frame.js';
-import { tryCommand, until } from '../../../helpers/command.js';
+import { until } from '../../../helpers/command.js';
+import { findProcess, listProcesses } from '../../../helpers/processes.js';
 import { temporaryFolder } from '../../../helpers/temporary.js';
 import { onPath, shells } from '../../../node/shells.js';
 import { OLD_BASH } from '../../../test-fleet/programs.js';
@@ -18,8 +19,7 @@ const LINUX_HOSTS = [
 const HOSTS = process.platform === 'darwin' ? [{ name: 'macOS', sh: '/bin/sh', tools: [] }] : LINUX_HOSTS;
 
 async function untilTimerEnds(seconds: number): Promise<void> {
-  const hasTimer = async () =>
-    (await tryCommand('ps', ['-A', '-o', 'args='])).stdout.split('\n').includes(`sleep ${seconds}`);
+  const hasTimer = async () => listProcesses().some(({ command }) => command === `sleep ${seconds}`);
   await until('the timer ends', async () => !(await hasTimer()), 15_000);
 }
 
@@ -48,8 +48,7 @@ describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
   async function expectChildToEnd(): Promise<void> {
     const pid = await childId();
     expect(pid).toMatch(/^\d+$/);
-    const state = async () => (await tryCommand('ps', ['-o', 'stat=', '-p', pid])).stdout.trim();
-    await until('the child ends', async () => /^(Z|$)/.test(await state()), 15_000);
+    await until('the child ends', async () => findProcess(pid) === undefined, 15_000);
     expect(existsSync(join(directory, 'continued'))).toBe(false);
   }
 
@@ -95,13 +94,14 @@ describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
 
     it('finishes after a disconnect and a hangup, although its commands keep printing', async () => {
       const [client, seconds] = [new AbortController(), 3000 + process.pid];
-      const script = `${onPath('ps')} -o pgid= -p $$ >pid; until [ -e disconnected ]; do sleep 0.1; done
+      const script = `echo $$ >pid; until [ -e disconnected ]; do sleep 0.1; done
         sleep 1.5; echo progress | cat && echo progress | cat >&2 && : >continued`;
       const running = run(script, { signal: client.signal, seconds, wrap });
       await until('the script runs', async () => (await childId()) !== '');
+      const { group } = findProcess(await childId());
       client.abort();
       await running;
-      process.kill(-Number(await childId()), 'SIGHUP');
+      process.kill(-group, 'SIGHUP');
       await writeFile(join(directory, 'disconnected'), '');
       await until('the script finishes', async () => existsSync(join(directory, 'continued')), 15_000);
       await untilTimerEnds(seconds);

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createConnector } from '#adapters/hosts/ssh/connection.js';
 import { kubectlOn } from '#adapters/kubernetes/kubectl/kubectl.js';
-import { tryCommand, until } from '../../../helpers/command.js';
+import { until } from '../../../helpers/command.js';
+import { listProcesses } from '../../../helpers/processes.js';
 import { temporaryFolder } from '../../../helpers/temporary.js';
 
 /** Evaluates each line, and ends each answer with the ID of the session's shell. */
@@ -35,11 +36,8 @@ async function shellOf(...args) {
 }
 
 async function untilGroupEnds(id: string) {
-  const isRunning = async () => {
-    const { stdout } = await tryCommand('ps', ['-A', '-o', 'pgid=', '-o', 'stat=']);
-    return new RegExp(`^ *${id} +[^Z ]`, 'm').test(stdout);
-  };
-  await until('the processes of the session end', async () => !(await isRunning()), 15_000);
+  const hasEnded = async () => !listProcesses().some(({ group }) => group === Number(id));
+  await until('the processes of the session end', hasEnded, 15_000);
 }
 
 test('one shell answers every question, and ends with the run', async () => {

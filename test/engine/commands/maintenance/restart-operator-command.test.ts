@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { readPassword } from '#cli/passwords.js';
 import { failed, OK } from '#core/operations/step-result.js';
 import { runOperatorCommand } from '#engine/commands/maintenance/restart-operator-command.js';
 import { until } from '../../../helpers/command.js';
+import { findProcess } from '../../../helpers/processes.js';
 import { RecordingLogger } from '../../../helpers/recording-logger.js';
 
 function run(command: string, request = {}, env = {}, vaultPasswordFile?: string) {
@@ -52,7 +52,7 @@ test('is stopped with its children by a cancellation, even if they ignore SIGTER
   const cancel = new AbortController();
   const { result, lines } = run(`trap '' TERM; sleep 600 & echo $!; wait`, { signal: cancel.signal });
   await until('the child runs', async () => lines().length > 0);
-  const isRunning = () => /^\s*[^Z\s]/.test(spawnSync('ps', ['-o', 'stat=', '-p', lines()[0]]).stdout.toString());
+  const isRunning = () => findProcess(lines()[0]) !== undefined;
   expect(isRunning()).toBe(true);
   cancel.abort();
   expect(await result).toEqual(failed(expect.stringContaining('cancelled')));

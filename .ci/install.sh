@@ -7,7 +7,9 @@ set -euo pipefail
 
 PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansible-core shellcheck dash
   git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age
-  zsh libarchive-tools libreadline8 strace kmod)
+  zsh libarchive-tools strace kmod)
+# Debian 13 has moved the docker command out of docker.io, and has renamed readline's package.
+declare -A RELEASE_PACKAGES=([bookworm]='libreadline8' [trixie]='libreadline8t64 docker-cli')
 CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12
   go-sops=3.13.1 gh=2.102.0)
 # test/test-fleet/programs.ts reads the Kubernetes binaries from here.
@@ -20,7 +22,7 @@ MAC_TOOLS=/opt/fleet-role-mac
 RUNNER_TOOLS=/opt/fleet-role-runner
 # conda-forge's newest ansible-core, beside Debian's. test/conformance compares with both.
 ANSIBLE_TOOLS=/opt/fleet-role-ansible
-# Debian 12 has only Compose 1 and etcd 3.4. The binaries of the next release run here as they are.
+# Debian 12 has only Compose 1 and etcd 3.4. The binaries of Debian 13 run on both releases as they are.
 NEXT_SUITE=trixie
 ETCD_VERSION=3.5.16
 ETCD=/opt/fleet-role-etcd
@@ -37,7 +39,7 @@ as_root() {
 
 install_packages() {
   local missing=() name
-  for name in "${PACKAGES[@]}"; do
+  for name in "${PACKAGES[@]}" ${RELEASE_PACKAGES[$CODENAME]}; do
     # shellcheck disable=SC2016 # ${Status} is dpkg-query's own field, not a shell variable
     [ "$(dpkg-query -W -f '${Status}' "$name" 2>/dev/null)" = 'install ok installed' ] || missing+=("$name")
   done
@@ -73,20 +75,21 @@ install_conda_packages() {
 
 compose_is_v2() { docker compose version --short 2>/dev/null | grep -Eq '^v?([2-9]|[1-9][0-9])\.'; }
 
-# unpack_next PATH DESTINATION PACKAGE...: copies the programs in PATH out of packages of the next Debian release.
+# unpack_next PATH DESTINATION PACKAGE...: copies the programs in PATH out of packages of Debian 13.
 # The package lists are temporary, so the machine keeps its own release.
 unpack_next() {
-  local work codename archive path=$1 destination=$2
+  local work archive sources path=$1 destination=$2
   shift 2
   work=$(mktemp -d)
   # apt's download runs as the user _apt, which must be able to write here.
   chmod 755 "$work"
   mkdir -p "$work/parts" "$work/lists/partial" "$work/cache/archives/partial" "$work/files"
-  # shellcheck source=/dev/null
-  codename=$(. /etc/os-release && printf '%s' "$VERSION_CODENAME")
   say "Debian $NEXT_SUITE: $*"
-  sed -e "s/$codename-updates//g; s/$codename-backports//g; s/$codename/$NEXT_SUITE/g" \
-    /etc/apt/sources.list.d/debian.sources >"$work/parts/debian.sources"
+  # Debian's images have the first of these files, and its installer writes the second.
+  for sources in /etc/apt/sources.list.d/debian.sources /etc/apt/sources.list; do
+    [ -e "$sources" ] || continue
+    sed -e "s/$CODENAME/$NEXT_SUITE/g" "$sources" >"$work/parts/debian.${sources##*.}"
+  done
   local options=(-q -o Dir::Etc::sourcelist=/dev/null -o "Dir::Etc::sourceparts=$work/parts"
     -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache" -o APT::Sandbox::User=root)
   as_root apt-get "${options[@]}" update >&2
@@ -155,7 +158,12 @@ check_engine() {
   return 1
 }
 
-[ -r /etc/debian_version ] || { say 'this script knows Debian only; install the packages it lists by hand'; exit 1; }
+# shellcheck source=/dev/null
+CODENAME=$(. /etc/os-release && printf '%s' "${VERSION_CODENAME:-unknown}")
+if [ -z "${RELEASE_PACKAGES[$CODENAME]:-}" ]; then
+  say 'this script knows only Debian 12 and 13; install the packages it lists by hand'
+  exit 1
+fi
 install_packages
 install_conda_packages
 install_compose

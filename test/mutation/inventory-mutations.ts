@@ -21,6 +21,13 @@ export const INVENTORY_MUTATIONS: readonly Mutation[] = [
     test: editTest('is not turned off'),
   },
   {
+    name: 'inventory: a switch that has vanished turns fleet-role off',
+    file: 'src/core/fleet/diff/check-edit.ts',
+    from: 'lostSwitch !== null',
+    to: 'false',
+    test: { file: 'test/core/fleet/diff/lost-switch.test.ts', name: 'loses the switch is refused' },
+  },
+  {
     name: 'inventory: a host cannot move to another cluster',
     file: SUSPECTS,
     from: 'hasOwnServer && ',

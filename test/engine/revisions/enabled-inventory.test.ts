@@ -21,7 +21,10 @@ test.each([null, 'stage'])('with ansible.cfg naming %s, the only enabled invento
   const [off, on] = [PROD, switched(PROD, true)].map((prod) => filesOf(prod, STAGE, configured));
   expect(await planOf(off, on)).toBe('inventories/prod.ini controller-on');
   expect(await planOf(on, { other: '' })).toBe('inventories/prod.ini');
-  expect(await planOf(on, off)).toBe('inventories/prod.ini controller-off');
+  expect(await planOf(on, off)).toBe('bad-value');
+  expect(await planOf(on, filesOf(switched(PROD, false), STAGE, configured))).toBe(
+    'inventories/prod.ini controller-off',
+  );
 });
 
 test('a configured inventory that is being disabled is not exchanged for an enabled one', async () => {

@@ -10,6 +10,7 @@ import { lostFirstServerFlags } from './first-server-flags.js';
 import { formerServerReferences } from './former-servers.js';
 import { pairHosts, removedHosts } from './host-pairs.js';
 import { unknownLostHosts } from './lost-hosts.js';
+import { findLostSwitch } from './lost-switch.js';
 import { checkPin } from './pin-checks.js';
 import { arcVariablesOnFormerServers, lateLanAddresses, recreatedContainers } from './playbook-effects.js';
 import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-rejections.js';
@@ -20,7 +21,8 @@ import { settingEdits } from './setting-edits.js';
 import { movesOnOldVersion, versionEdits } from './version-edits.js';
 
 /** Adds the findings that need both commits' inventories. `changed` lists the files that differ. */
-export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | null, changed: readonly string[]): Fleet {
+export function checkEdit(head: ReadFleet, base: ReadFleet | null, changed: readonly string[]): Fleet {
+  const { fleet, inventory } = head;
   const baseInventory = base?.inventory ?? null;
   if (base === null || baseInventory === null || inventory === null) return fleet;
   const members = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
@@ -35,6 +37,12 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
     // The planner handles a move to another cluster, and a name that passes to another machine.
     const removed = removedHosts(before, pairs).filter(({ name }) => !members.has(name));
     const edit: Edit = { before, after, baseInventory, inventory, kept, removed };
+    const lostSwitch = findLostSwitch(edit, head.paths);
+    if (lostSwitch !== null) {
+      const causes = after.warnings.filter(({ code }) => code === 'unread-variables' || code === 'encrypted-file');
+      // The errors of a disabled cluster do not fail every run, so this one must not pass for disabled.
+      return { ...after, isEnabled: null, valid: false, problems: [lostSwitch], warnings: causes };
+    }
     const pin = checkPin(edit, members);
     const problems = [...removalProblems(edit), ...pin.problems];
     if (problems.length > 0) return { ...after, valid: false, problems, warnings: [] };

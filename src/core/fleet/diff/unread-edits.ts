@@ -10,6 +10,7 @@ import type { Problem } from '#core/messages/problem.js';
 import type { Cluster, Fleet } from '../fleet.js';
 import { readInventory } from '../inventory-search/candidates.js';
 import type { FindInputs, ReadFleet } from '../read-fleet.js';
+import { ENABLED } from '../variables.js';
 import { findBaseCluster } from './continuity.js';
 import { findSuspect, type Search, type Side, type Suspect } from './suspects.js';
 import { differsForApply, listVanished } from './vanished.js';
@@ -86,7 +87,8 @@ function describeSuspect(suspect: Suspect, head: Side, inputs: FindInputs): Prob
   const gone = isHost
     ? `${item.host} is gone from the group ${item.name}`
     : `${item.name} is no longer set for ${item.host}`;
-  const wayOut = kind === 'text' ? 'delete it there too' : 'do that in a later commit, once the rest is applied';
+  let wayOut = kind === 'text' ? 'delete it there too' : 'do that in a later commit, once the rest is applied';
+  if (item.name === ENABLED) wayOut = 'set it to false instead';
   const message = `${gone}, but may just have moved to ${file}, ${explain(suspect, head, inputs)} If you mean to delete it, ${wayOut}.`;
   const unread = isHost ? 'unread-inventory' : 'unread-variables';
   const place = { file: kind === 'absent' ? null : file, line: null };

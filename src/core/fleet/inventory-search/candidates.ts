@@ -7,7 +7,6 @@ import { type CommitFiles, type InventorySource, isExample, normalizePath } from
 import { mayBeInventory } from '#core/inventory/search-rounds.js';
 import type { SopsDecrypter } from '#core/inventory/sops.js';
 import { filesToRead, variablesFolders } from '#core/inventory/variables-files.js';
-import { withHiddenFileProblems } from '../diff/hidden-variables.js';
 import { isK3sName } from '../discovery/group-names.js';
 import type { Cluster } from '../fleet.js';
 import { type ClusterInputs, declareClusters } from '../topology/clusters.js';
@@ -79,12 +78,7 @@ export async function scanSources(
     if (!areGuesses || hasHosts) plausible.push(location);
     const hasClusters = declared.clusters.length > 0;
     const unread = hasClusters ? await unreadFiles(files, location, playbookDir, inventory, declared.clusters) : [];
-    // Hidden files get a reader of their own, so that the inventory does not ask for the key to an encrypted one.
-    const ownPaths = hasClusters ? filesToRead(files.entries, [location], playbookDir) : [];
-    const hiddenReader = new CommitReader(contents, inputs.vaultPassword, ownPaths);
-    const clusters = declared.clusters
-      .map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }))
-      .map((each) => withHiddenFileProblems(each, inventory.groups, hiddenReader));
+    const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }));
     const candidate: Candidate = { location, inventory, paths, clusters, isCertain: declared.isCertain };
     if (hasClusters && !(areGuesses && isOtherYaml(candidate))) found.push(candidate);
     else if (inventory.problems.length > 0) broken ??= candidate;

@@ -55,7 +55,8 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
     });
     if (retried.some(({ basis }) => basis?.record?.isForecast))
       return [headline, `${cause} Fix the cause below, or revert that commit.`];
-    return [headline, `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`];
+    const mayApply = isBaseValid && retried.every(({ cluster }) => cluster.valid);
+    return [headline, `${cause} Revert that commit${mayApply ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`];
   }
   if (awaitsReview) {
     const accept = failsForReview(report) ? ', and re-run this check' : ' after the merge';

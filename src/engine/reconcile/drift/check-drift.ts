@@ -156,5 +156,6 @@ async function assessNextApply(drift: Assessment, history: History, clients: Cli
   const intent = { ...drift.intent, mode: 'apply' } as const;
   const options = { ...clients, repository: history.repository, fleets, intent, usesLastAppliedBase: true };
   const apply = await findReplacements(await assess(declared, options, drift.observed.hosts), clients);
-  return apply.input.desired.cluster.valid ? apply : null;
+  const [editProblem] = apply.input.desired.cluster.problems;
+  return editProblem === undefined ? apply : { ...apply, input: { ...declared, editProblem } };
 }

@@ -96,6 +96,7 @@ test('a new directory for a Vault file is named as what hides the role', async (
 test('fleet-role is not turned off by a switch that has moved to a Vault file', async () => {
   const { cluster } = await plan({ 'group_vars/all/enabled.yml': null, 'group_vars/all/vault.yml': encrypt(ENABLED) });
   expect(cluster).toMatchObject({ valid: false, isEnabled: null, problems: [{ code: 'vault-locked' }] });
+  expect(cluster.problems[0].message).toMatch(/keep the variable unencrypted.*set it to false/);
 });
 
 test('the cause is named if every server has vanished', async () => {

@@ -1,6 +1,7 @@
 import { basename, dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
+import { blocks, read } from '../docs/markdown.js';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { MERGE_METHODS } from '../helpers/merges.js';
@@ -21,6 +22,7 @@ import {
   OVERRIDE,
   overrideEntries,
   readableTokens,
+  restartedSince,
   roleDirectory,
   roleFile,
   runInNode,
@@ -28,6 +30,7 @@ import {
 } from './host-state.js';
 import { ADMIN_KUBECONFIGS, leftoverKeys } from './leftover-keys.js';
 import { killDuringCopy, readVolume, writeVolume } from './local-volumes.js';
+import { inMacTerminal } from './mac-login.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectMergesToMatchChecks, REVIEWED } from './merges.js';
 import { rerunLimits } from './playbook-advice.js';
@@ -58,7 +61,10 @@ const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4', 'mini-5'];
 /** Demotes the first server, which the other hosts join through. mini-5 stays an agent. */
 const MOVED: Roles = { 'mini-1': 'agent', 'mini-4': 'server' };
 const SERVERS = ['mini-2', 'mini-3', 'mini-4'];
-/** A server that no stage demotes or rejoins. */
+/** On Macs, a second move follows the rejoin of mini-2, and leaves that server alone. */
+const SECOND_MOVE: Roles = { 'mini-3': 'agent', 'mini-5': 'server' };
+const LATEST: Roles = tool === 'collection-mac' ? { ...MOVED, ...SECOND_MOVE } : MOVED;
+/** A server that no stage demotes or rejoins until then. */
 const WITNESS = 'mini-3';
 /** The ConfigMap that records the last apply. */
 const RECORD = 'fleet-role';
@@ -120,7 +126,7 @@ async function clusterId(through: string): Promise<string> {
 const nodePassword = (name: string, role: Role): Promise<string> =>
   runInNode(fleet.machine(name), tool, role, 'grep . /etc/rancher/node/password');
 const configMaps = (): Promise<string | null> =>
-  fleet.kubectl('get configmap --namespace=kube-system --output=name', WITNESS);
+  fleet.kubectl('get configmap --namespace=kube-system --output=name', 'mini-2');
 
 stage('a cluster that has never been managed is not written to', async () => {
   const before = await fileTimes(fleet);
@@ -473,9 +479,30 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
 });
 
 if (buildsImages) {
-  stage('the playbook restarts no node that the rejoin has not announced', async () => {
-    const hosts = ['mini-2', ...Object.keys(MOVED)].filter((name) => !announcedRestarts(rejoin).includes(name));
+  stage('the rejoin leaves the first server as the playbook would', async () => {
+    const hosts = ['mini-2', ...Object.keys(MOVED)];
+    expect.soft(announcedRestarts(rejoin).filter((name) => hosts.includes(name))).toEqual([]);
     await expectQuietPlaybook(fleet, managed.inventory, hosts);
+  });
+}
+
+if (tool === 'collection-mac') {
+  stage('the next move restarts only the two nodes that its check names, although it ends with a rollout', async () => {
+    const before = await instances(fleet, tool);
+    const proposal = await managed.propose(async () => {
+      await managed.addFile('inventory/group_vars/github_runner_cluster.yml', 'fleet_role_rollout: true\n');
+      // By default, the servers that stay would get the new server's name as a SAN, and restart for that.
+      const sans = { github_runner_cluster_tls_sans: SERVERS.map((name) => `${name}.${DOMAIN}`) };
+      for (const name of ['mini-2', 'mini-4']) await managed.setHostVariables(name, sans);
+      await managed.commit(LATEST);
+    });
+    expectResult(proposal.run, 'planned');
+    const stopped = stepsOf(proposal.run).flatMap((step) => /^(?:stop|restart)-service (.*)/.exec(step)?.[1] ?? []);
+    expect.soft([...new Set(stopped)].sort()).toEqual(Object.keys(SECOND_MOVE));
+    expect.soft(managed.lastCheckRun.summary).not.toContain('may restart');
+    expectResult(await managed.merge(proposal), 'applied');
+    expect(await restartedSince(fleet, tool, before)).toEqual(Object.keys(SECOND_MOVE));
+    expect(await fleet.voters('mini-2')).toEqual(['mini-2', 'mini-4', 'mini-5']);
   });
 }
 
@@ -487,12 +514,12 @@ stage("turning the controller off removes fleet-role's files and restarts nothin
     await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
   }
   await managed.setController(false);
-  turningOff = await push(MOVED);
+  turningOff = await push(LATEST);
   expectResult(turningOff, 'applied');
   expect(await instances(fleet, tool)).toEqual(before);
   expect(await configMaps()).not.toContain('fleet-role');
 
-  for (const { name, role } of fleet.declared(MOVED).nodes) {
+  for (const { name, role } of fleet.declared(LATEST).nodes) {
     const machine = fleet.machine(name);
     const keeps = kept.includes(name);
     // The collection records an eligible host's role in that file, and its units do not start without it.
@@ -512,7 +539,7 @@ stage("turning the controller off removes fleet-role's files and restarts nothin
 
 stage('the next run reports no change', async () => {
   const before = await fileTimes(fleet);
-  const run = await push(MOVED);
+  const run = await push(LATEST);
   expectResult(run, 'unchanged');
   expect(run.outputs.changed).toBe('false');
   expect(await fileTimes(fleet)).toEqual(before);
@@ -523,9 +550,9 @@ if (buildsImages) {
     // These hosts lose the override.
     expect.soft(announcedRestarts(turningOff)).toEqual(expect.arrayContaining(['mini-1', 'mini-5']));
     if (eligible.length > 0) await expectQuietPlaybook(fleet, managed.inventory, eligible);
-    await runCollectionPlaybook(fleet, managed.inventory, ['mini-5']);
-    expect(await overrideEntries(fleet.machine('mini-5'))).toEqual([]);
-    await runInNode(fleet.machine('mini-5'), tool, 'agent', '[ ! -e /etc/github-runner ]');
+    await runCollectionPlaybook(fleet, managed.inventory, ['mini-1']);
+    expect(await overrideEntries(fleet.machine('mini-1'))).toEqual([]);
+    await runInNode(fleet.machine('mini-1'), tool, 'agent', '[ ! -e /etc/github-runner ]');
   });
 }
 
@@ -533,7 +560,7 @@ if (!isNative(tool) && isFullSuite) {
   stage('turning the controller on again lists an override that mounts the role directory read-only', async () => {
     const before = await instances(fleet, tool);
     await managed.setController(true);
-    expectResult(await push(MOVED), 'applied');
+    expectResult(await push(LATEST), 'applied');
     expect(await instances(fleet, tool)).toEqual(before);
     for (const machine of fleet.machines.values()) await expectOverride(machine);
   });
@@ -543,9 +570,9 @@ if (coversEveryOperation) {
   stage('the move can be reverted, although the keys of the former server were purged', async () => {
     if (isNative(tool)) {
       await managed.setController(true);
-      expectResult(await push(MOVED), 'applied');
+      expectResult(await push(LATEST), 'applied');
     }
-    const id = await clusterId(WITNESS);
+    const id = await clusterId('mini-2');
     expectResult(await push({}), 'applied');
     expect(await fleet.voters('mini-1')).toEqual(HOSTS.slice(0, 3));
     expect(await fleet.ready('mini-1')).toEqual(HOSTS);
@@ -573,6 +600,15 @@ if (tool === 'k3s-ansible') {
 }
 
 if (tool === 'collection-mac') {
+  stage("the manual's clean-up leaves nothing of the project on a Mac that runs the role actuator", async () => {
+    const machine = fleet.machine('mini-4');
+    expect(await runningServices(machine)).toContain('role-actuator');
+    const cleanUp = blocks('sh', read('docs/reference/hosts.md')).find((block) => block.includes('compose --project'));
+    await inMacTerminal(fleet, 'mini-4', cleanUp);
+    const left = `docker ps --all --quiet; docker volume ls --quiet; ls -d ${DIRECTORY} 2>/dev/null || :`;
+    expect(await machine.run(left)).toBe('');
+  });
+
   stage('no script used an option that macOS lacks', async () => {
     expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
   });

@@ -37,13 +37,17 @@ export function observeContainer(observed: HostObservation, machine: Machine, ho
   };
 }
 
-/** A server that joins has its URL in .env, even if it is to be the bootstrap server. */
 export function recreateContainer(state: State, name: string, host: Host, step: Step): State {
   const machine = machineOf(state, name);
   if (machine.container === undefined) return state;
   if (step.action === 'prepare-service')
-    return withMachine(state, name, { container: { sans: String(step.tlsSans), url: step.joinUrl } });
-  const recreates = step.action === 'restart-service' || (step.action === 'start-service' && step.role === 'agent');
+    return withMachine(state, name, {
+      container: { sans: String(step.tlsSans), url: step.role === 'server' && host.bootstrap ? '' : step.joinUrl },
+    });
+  // A start recreates a server's container from .env, which gets a new join URL at once, and new SANs only in a rollout.
+  if (step.action === 'start-service' && step.role === 'server')
+    return withMachine(state, name, { container: { ...machine.container, url: wanted(host, 'server', machine).url } });
+  const recreates = step.action === 'restart-service' || step.action === 'start-service';
   return recreates ? withMachine(state, name, { container: wanted(host, step.role, machine) }) : state;
 }
 

@@ -94,6 +94,9 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
   const { deferred, unverified } = storedWork(facts);
   const isLeftDown = listTriedReleases(facts, host).length > 0 && isDown(facts, host);
   const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
+  // A repair does not roll out, so it can leave a restart to the next merge, as a recovery does on its survivor.
+  const isOutdated = (host.staleSettings.length > 0 && !host.needsManualRestart) || host.current?.hasStaleJoinUrl;
+  const awaitsRollout = isOutdated && facts.state.desired.cluster.settings?.rollsOut;
   // Such an agent is no blocker, because an apply gives it the guards. That apply is refused all the same.
   const awaitsInstallation = host.desiredRole === 'agent' && host.current !== null && !host.isProvisioned;
   return {
@@ -109,7 +112,7 @@ function testMarks(facts: Facts, host: HostFacts, hasBlocker: boolean) {
     'stale-member': host.hasStaleMember,
     unreachable: isUnreachable,
     blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
-    unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
+    unsettled: needsWork || awaitsRollout || deferred.includes(name) || unverified.includes(name),
     backup: hasRecordedBackup(facts, host),
     swapped: facts.isAdopted && swappedRole(host) !== null,
   };

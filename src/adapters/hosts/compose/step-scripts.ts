@@ -135,7 +135,8 @@ function prepareService(context: WorkContext, step: PrepareStep): Work {
   const { host, observed, project } = context;
   if (project.definitions[step.role] === null)
     return refuse(`The Compose files define no service that runs k3s ${step.role}. Add one, then retry.`);
-  const settings = { ...step, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
+  const joinUrl = urlForContainer(host, step.role, step.joinUrl);
+  const settings = { ...step, joinUrl, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
   const edits =
     writeRoleFilesScript(project, { 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);
   const create = runsK3s(context, step.role) ? '' : createContainerScript(project, step.role);

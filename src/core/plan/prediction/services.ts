@@ -64,7 +64,7 @@ export function afterPrepareService(facts: Facts, host: HostFacts, step: StepOf<
       ...changeService(host, step.role, { state: 'stopped', guarded: true, taints }),
       agentCommands: host.current?.agentCommands ?? peer?.current?.agentCommands,
       hasAgentToken: peer?.current?.hasAgentToken ?? host.current?.hasAgentToken,
-      ...newContainerSettings(host, step.role, step.joinUrl, step.joinUrl),
+      ...newContainerSettings(host, step.role, step.joinUrl),
       tlsSans: undefined,
       serverLeftovers: [],
       serverForm: undefined,
@@ -191,8 +191,7 @@ function newContainerSettings(
   { host, current }: HostFacts,
   role: Role,
   joinUrl = current?.joinUrl ?? '',
-  urlInEnv = urlForContainer(host, role, joinUrl),
 ): Partial<ReachedHost> {
-  const containerJoinUrl = current?.containerJoinUrl === undefined ? undefined : urlInEnv;
+  const containerJoinUrl = current?.containerJoinUrl === undefined ? undefined : urlForContainer(host, role, joinUrl);
   return { hasStaleJoinUrl: false, staleSettings: [], ...withStaleUrl(host, role, { joinUrl, containerJoinUrl }) };
 }

@@ -1,6 +1,7 @@
 // What the plan of a merge says about the state record from which it starts.
 
 import { adviseIfSquashed } from '#core/diagnosis/cluster/stale-commit.js';
+import { manualLink } from '#core/messages/manual.js';
 import { byFrontEnd, commandFor } from '#core/messages/option-names.js';
 import type { ClusterPlan, OffBranchCommit } from '#core/plan/plan.js';
 import { formatList } from '#core/text/lists.js';
@@ -27,9 +28,13 @@ export function describeRecordedState({ plan: { clusters } }: RunReport): readon
   if (waiting !== undefined) {
     const { awaited: hosts = [], areUnreachable } = waiting.basis?.record ?? {};
     const [was, it] = hosts.length > 1 ? ['were', 'they are'] : ['was', 'it is'];
+    const dropsServer = waiting.changes.some(
+      ({ host, role }) => hosts.includes(host) && role.from === 'server' && role.to !== 'server',
+    );
+    const ifDead = `If a server is dead, follow ${manualLink('docs/trouble/repair-server.md#replace-a-dead-server')} instead.`;
     return [
       `${formatList(hosts)} ${was} ${areUnreachable ? 'unreachable' : 'unusable'} at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
-      `${areUnreachable ? `Once ${it} back` : 'A status shows the fix. After that fix'}, ${adviseStatus()}`,
+      `${areUnreachable ? `Once ${it} back` : 'A status shows the fix. After that fix'}, ${adviseStatus()}${dropsServer ? ` ${ifDead}` : ''}`,
     ];
   }
   const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);

@@ -1,13 +1,18 @@
 // The steps that init leaves to the user, as far as they are the same with and without a workflow.
 
 import { quote } from 'shlex';
-import { allHosts, type Cluster } from '#core/fleet/fleet.js';
+import { allHosts, type Cluster, type Host } from '#core/fleet/fleet.js';
 import {
   adviseManualRestart,
   explainManualRestart,
   findManuallyRestartedServer,
 } from '#core/fleet/tools/collection-headscale.js';
-import { COMPOSE_FILES, overrideEdits, takesPartInController } from '#core/fleet/tools/collection-override.js';
+import {
+  COMPOSE_FILES,
+  isOverrideListedByPlaybook,
+  overrideEdits,
+  takesPartInController,
+} from '#core/fleet/tools/collection-override.js';
 import { locationOf } from '#core/messages/problem.js';
 import { type Block, listBlocks } from '#core/report/block.js';
 import { formatList } from '#core/text/lists.js';
@@ -72,11 +77,13 @@ export function rolloutSteps(project: Project, when: string, command: string): r
   ];
 }
 
-/** What the first apply does to running nodes, as sentences that follow another; empty if it restarts none. */
+/**
+ * The restarts that activate the guards, as sentences that follow another; empty if none is certain. Where the playbook
+ * lists the override already, the containers normally have their guards, and only a plan shows what else restarts.
+ */
 export function adoptionRestarts(project: Project): string {
-  const affected = project.fleet.clusters.filter(
-    (cluster) => willRollOut(project, cluster) && cluster.hosts.some(({ runtime }) => runtime === 'compose'),
-  );
+  const lacksGuards = (host: Host): boolean => host.runtime === 'compose' && !isOverrideListedByPlaybook(host);
+  const affected = project.fleet.clusters.filter((each) => willRollOut(project, each) && each.hosts.some(lacksGuards));
   return affected.length === 0
     ? ''
     : ` It drains and recreates the outdated k3s containers, one at a time.${restartCaveats(affected)}`;

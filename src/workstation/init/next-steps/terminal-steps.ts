@@ -31,9 +31,9 @@ export function terminalSteps(project: Project, { checks, commands }: Commit, op
   );
   const purpose = mayBeAdopted ? 'Apply these settings' : 'Adopt the cluster with its current roles';
   const restarts = adoptionRestarts(project);
-  const effect = restarts === '' ? ', and restarts nothing:' : `.${restarts}`;
+  const effect = restarts === '' ? ':' : `.${restarts}`;
   const apply = applyCommand(project, options);
-  steps.push([`${purpose}. This asks first${effect}`, apply]);
+  steps.push([`${purpose}. This shows its plan and asks first${effect}`, apply]);
   steps.push(...rolloutSteps(project, 'Before', `${apply} --rollout all`));
   return steps;
 }

@@ -270,7 +270,21 @@ describe('a laptop that sleeps', SLOW, () => {
     operator.happen(reconnect, 'mini5');
     await on.manual({ mode: 'status' });
     expect([isGreen(await on.pullRequest('move')), isGreen(await on.merge('move'))]).toEqual([true, true]);
+    expect(textOf(red)).not.toContain('replace-a-dead-server');
   });
+});
+
+test('the check of an edit that deletes a dead server links to its replacement, which works', SLOW, async () => {
+  const { on, operator, session, propose, merge } = await upgradingOwner();
+  operator.happen(powerOff, 'mini2');
+  await on.nightly();
+  const deletion = await propose(() => {
+    operator.declare('server', 'mini4');
+    operator.declare('deleted', 'mini2');
+  });
+  expect(textOf(deletion)).toContain('repair-server.md#replace-a-dead-server');
+  const { plan, apply } = await merge(() => session.run('move mini2 mini4 --lost'));
+  expect([plan, apply].map(isGreen)).toEqual([true, true]);
 });
 
 test.each([

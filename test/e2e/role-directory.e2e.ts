@@ -33,7 +33,7 @@ test.each([2, 4])('in release %i, the container reads what is written', async (r
   expect(await mac.observe()).toMatchObject({ roleFile: 'server' });
 
   mac.stopEngine();
-  expect(await mac.observe()).toMatchObject({ hasGuards: true, roleFile: release === 2 ? 'server' : null });
+  expect(await mac.observe()).toMatchObject({ hasGuards: true, roleFile: release === 2 ? 'server' : 'unknown' });
   expect(await mac.execute(FENCE)).toMatchObject({ ok: release === 2 });
 });
 

@@ -213,7 +213,7 @@ function withoutEngine(host: ReachedHost, state: EngineFault['state']): ReachedH
   const engine = { state, product: 'Colima', command: state === 'hung' ? 'colima restart' : 'colima start' } as const;
   const volume = { datastore: unread, tombstone: unread, hasUnmigratedSqlite: false };
   const files = host.roleVolume && {
-    roleFile: null,
+    roleFile: 'unknown' as const,
     clusterId: null,
     wasOnSqlite: false,
     recovery: undefined,

@@ -14,8 +14,3 @@ export function inRoleDirectory(host: Host, observed: ReachedHost | null, script
   const inVolume = `${shellWords([...dockerCommand(host), 'run', ...options, volume.image])} -c ${quote(script)}`;
   return volume.hasStrandedFiles ? `${onHost} && ${inVolume}` : inVolume;
 }
-
-/** Only a container can reach a volume, so such a host cannot be fenced, and its role files are unknown. */
-export function isRoleVolumeOffline({ roleVolume, engine }: ReachedHost): boolean {
-  return roleVolume !== undefined && engine !== undefined;
-}

@@ -26,6 +26,7 @@ import {
   type Fault,
   warning,
 } from './fault.js';
+import { lacksJoinUrl } from './readings.js';
 import type { ClusterReadings } from './status-json.js';
 
 /**
@@ -120,7 +121,7 @@ function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings):
   // Until then, the operator needs the advice on that rollout, because another plain apply would change nothing.
   const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
   const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
-  if (isAdoptionRecorded) return [...checkRoleVolumes(facts), ...guardWarnings];
+  if (isAdoptionRecorded) return [...checkRoleVolumes(facts), ...checkJoinUrls(facts), ...guardWarnings];
   if (awaitsRollout) return guardWarnings;
 
   // The adoption installs the guards, so this warning replaces those about them.
@@ -152,6 +153,17 @@ function checkRoleVolumes({ hosts }: Facts): readonly Fault[] {
   if (affected.length === 0) return [];
   const cause = `The volume that k3s reads on ${listOf(affected)} lacks some of fleet-role's files, as after an update of the collection.`;
   const advice = findingToAdvice(finding(cause, 'To restore them, run:', APPLY));
+  return [{ code: 'guards-not-in-force', severity: 'warning', hosts: namesOf(affected), advice }];
+}
+
+/** A recovery clears its survivor's join URL, and restores it at its end. */
+function checkJoinUrls(facts: Facts): readonly Fault[] {
+  if (facts.members.recoveries.isUnfinished) return [];
+  const affected = facts.hosts.filter((host) => lacksJoinUrl(facts, host) && facts.joinUrls.desiredFor(host) !== '');
+  if (affected.length === 0) return [];
+  const advice = findingToAdvice(
+    finding(`The guards on ${listOf(affected)} have no join URL.`, 'To restore it, run:', APPLY),
+  );
   return [{ code: 'guards-not-in-force', severity: 'warning', hosts: namesOf(affected), advice }];
 }
 

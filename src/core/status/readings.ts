@@ -102,7 +102,7 @@ export function readHostStatus(facts: Facts, evidence: StatusEvidence, host: Hos
     ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
     etcd: readEtcdState(facts, evidence, host),
     k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
-    guards: readGuards(host, service),
+    guards: readGuards(facts, host, service),
   };
 }
 
@@ -123,11 +123,18 @@ function readReadiness({ members }: Facts, host: HostFacts, service: ServiceObse
   return isKnownToLackNode ? false : null;
 }
 
-function readGuards({ current }: HostFacts, service: ServiceObservation | null): HostStatus['guards'] {
+function readGuards(facts: Facts, host: HostFacts, service: ServiceObservation | null): HostStatus['guards'] {
   if (service === null) return 'unknown';
   // Without a role file, the guards let either role start. A stranded file may be the join URL or a fence.
-  if (service.guarded && current?.roleFile !== null && !current?.roleVolume?.hasStrandedFiles) return 'active';
-  return current?.hasGuards ? 'inactive' : 'none';
+  const hasFiles = host.hasRoleFile && !host.current?.roleVolume?.hasStrandedFiles && !lacksJoinUrl(facts, host);
+  if (service.guarded && hasFiles) return 'active';
+  return host.current?.hasGuards ? 'inactive' : 'none';
+}
+
+/** The collection's first server has no join URL. If it lost its datastore, it would start a cluster beside its peers. */
+export function lacksJoinUrl(facts: Facts, host: HostFacts): boolean {
+  const hasPeers = facts.members.all.length > 1 || estimateMembership(facts).expected.some((other) => other !== host);
+  return hasPeers && host.current?.roleFile === 'server' && host.current.joinUrl === '';
 }
 
 /** What the host itself shows takes precedence over the member list, which may be out of date or unavailable. */

@@ -62,7 +62,7 @@ export function buildObservation(host: Host, project: Project, probeOutput: stri
     services: whyUnknown === null ? known(services) : unknown(whyUnknown),
     engine: whyUnknown === project.dockerError ? project.engine : undefined,
     missingServices: missingServices(host, project),
-    roleFile: parseRoleFile(files.get('role')),
+    roleFile: project.unreadFiles === null ? parseRoleFile(files.get('role')) : 'unknown',
     roleVolume: observeRoleVolume(host, project),
     ...observeGuards(project),
     serverLeftovers: serverLeftovers(host, project),

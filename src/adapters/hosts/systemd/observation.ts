@@ -159,7 +159,7 @@ export function unknownObservation(why: string, dataDir: string): ReachedHost {
   return {
     kind: 'reached',
     services: unknown(why),
-    roleFile: null,
+    roleFile: 'unknown',
     hasGuards: false,
     joinUrl: '',
     clusterId: null,

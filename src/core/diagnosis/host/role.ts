@@ -72,7 +72,7 @@ function explainWrongRole(facts: Facts, host: HostFacts, actualRole: Role, evide
 /** The first apply only adopts a cluster as it runs. With a few exceptions, only later ones change roles. */
 function canApplyChangeRole(facts: Facts, host: HostFacts, actualRole: Role): boolean {
   // Without the API, the record of the adoption cannot be read, but only an adopted host has a role file.
-  const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.current?.roleFile != null;
+  const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.hasRoleFile;
   if (isAdopted || facts.members.recoveries.lastReset !== null) return true;
   // Even the first apply stops an agent next to a working server.
   return (actualRole === 'agent' && (host.isMember || host.isOnSqlite)) || makesUpForLoss(facts, host);

@@ -6,8 +6,8 @@ import { finding, type HostDetector } from '../finding.js';
 
 const RESUME = 'Unless an apply is in progress, run:';
 
-export const roleFileDiffers: HostDetector = (_facts, { name, current, desiredRole }) => {
-  if (current?.roleFile == null || current.roleFile === desiredRole) return null;
+export const roleFileDiffers: HostDetector = (_facts, { name, current, desiredRole, hasRoleFile }) => {
+  if (!hasRoleFile || current?.roleFile === desiredRole) return null;
   return finding(`The role file of ${name} would keep k3s from restarting.`, RESUME, APPLY);
 };
 

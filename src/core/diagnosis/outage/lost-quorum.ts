@@ -198,5 +198,5 @@ export function describeHowToReach(hosts: readonly HostFacts[]): string {
 
 /** Whether any host has a recorded cluster identity or a role file. Without the API, only those show an adoption. */
 export function hasManagedHost({ hosts }: Facts): boolean {
-  return hosts.some(({ current }) => current?.clusterId != null || current?.roleFile != null);
+  return hosts.some(({ current, hasRoleFile }) => current?.clusterId != null || hasRoleFile);
 }

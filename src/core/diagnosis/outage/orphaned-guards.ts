@@ -23,9 +23,9 @@ export function listHostsWithOrphanedGuards(facts: Facts): readonly HostFacts[] 
   if (anyApiResponds) return [];
   const { possible } = estimateMembership(facts);
   if (possible.length === 0 || !possible.every(isObserved) || hosts.some((host) => host.hasServerData)) return [];
-  return hosts.filter(({ current, recovery }) => {
+  return hosts.filter(({ current, recovery, hasRoleFile }) => {
     if (current?.managedFiles !== 'own') return false;
-    const hasRemovableRoleFile = current.roleFile !== null && !current.keepsRoleFile;
+    const hasRemovableRoleFile = hasRoleFile && !current.keepsRoleFile;
     return current.clusterId !== null || recovery.record !== null || hasRemovableRoleFile;
   });
 }

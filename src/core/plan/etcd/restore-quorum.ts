@@ -22,8 +22,7 @@ export function restoreQuorum(facts: Facts): readonly Step[] {
   const advised = votersToStart(facts);
   const isSafeVoter = (host: HostFacts): boolean => {
     const wasMember = host.current?.clusterId != null || host.recovery.record !== null || advised.includes(host);
-    const hasRoleFile = host.current?.roleFile !== null;
-    return certain.includes(host) && wasMember && hasRoleFile && !isDisputed(facts, host);
+    return certain.includes(host) && wasMember && host.hasRoleFile && !isDisputed(facts, host);
   };
   const why = 'The cluster needs this server to regain quorum.';
   return facts.hosts

@@ -81,7 +81,7 @@ function mayBelongToCluster(facts: Facts, host: HostFacts): boolean {
 
   // A host that could be inspected counts only if it runs k3s, and has a role file.
   const wasInspected = host.service('agent') !== null;
-  if (wasInspected) return host.runningRole !== null && host.current?.roleFile !== null;
+  if (wasInspected) return host.runningRole !== null && host.hasRoleFile;
 
   // Any other counts if an unfinished apply may have changed it, until the operator gives it up.
   return isOnRecord(facts, host) && !facts.state.intent.forceUnreachable;

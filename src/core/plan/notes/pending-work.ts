@@ -11,7 +11,6 @@ import type { HostFacts } from '#core/state/host-facts.js';
 import { findAbsence, isGivenUp } from '#core/state/lost-hosts/absence.js';
 import { hasDeferredWork, wasServer } from '#core/state/lost-hosts/deferred-work.js';
 import type { Unreachable } from '#core/state/observed/host.js';
-import { isRoleVolumeOffline } from '#core/state/role-directory.js';
 import { isNodeOperation, rejoinTarget } from '#core/state/run-kind.js';
 import { isHalted, runsOlderVersion, upgradesOnApply } from '#core/state/upgrade/progress.js';
 import { headscaleNotes } from './headscale.js';
@@ -74,7 +73,7 @@ function describeErrorAndFix(host: HostFacts, observation: Unreachable): string 
 function describeSkippedFormerServer(host: HostFacts, observation: Unreachable): string {
   const { name, answersSsh } = host;
   const unfenced =
-    observation.inspected !== undefined && isRoleVolumeOffline(observation.inspected)
+    observation.inspected?.engine !== undefined && observation.inspected.roleVolume !== undefined
       ? ' It cannot be fenced without Docker, which a watchdog may start within minutes. Its server then idles, because its member is gone.'
       : '';
   const state = answersSsh

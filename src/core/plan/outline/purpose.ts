@@ -142,7 +142,7 @@ function adoptionGoal(facts: Facts, changes: readonly Change[], steps: readonly 
   if (!hasWork) return [];
   // An adoption is recorded only once the guards are active, which in a container takes a rollout. An earlier run may
   // therefore have written all the files already.
-  const isResumed = hosts.every(({ current }) => current === null || (current.hasGuards && current.roleFile !== null));
+  const isResumed = hosts.every(({ current, hasRoleFile }) => current === null || (current.hasGuards && hasRoleFile));
   return [{ ...ADOPTION, isResumed }];
 }
 

@@ -94,7 +94,7 @@ export function checkRole(facts: Facts, host: HostFacts): readonly Refusal[] {
   // A server cannot finish a rejoin on a release that does not start, so it gets another one without being a member.
   const failsToJoin = host.entry.isOutOfTurn && host.keepsExiting && host.isUp('server') && host.current?.clusterId;
   const roleByDatastore = host.isMember || host.isOnSqlite || failsToJoin ? 'server' : 'agent';
-  const observedRoles = [host.runningRole, host.current?.roleFile, roleByDatastore];
+  const observedRoles = [host.runningRole, host.hasRoleFile ? host.current?.roleFile : null, roleByDatastore];
   const hasOtherRole = observedRoles.some((role) => role != null && role !== host.desiredRole);
   return hasOtherRole ? [refuseUntilApplied([host.name])] : [];
 }

@@ -106,7 +106,7 @@ export function findSqliteServers(facts: Facts): readonly HostFacts[] {
   const adopted = hosts.filter(({ current }) => current?.roleFile === 'server');
   if (adopted.length > 0) return adopted;
   // In a managed cluster, the server has that role file, so it may be one of the hosts that were not observed.
-  const hasRoleFiles = facts.hosts.some(({ current }) => current?.roleFile != null);
+  const hasRoleFiles = facts.hosts.some(({ hasRoleFile }) => hasRoleFile);
   if (hasRoleFiles && !possible.every(isObserved)) return [];
   // The inventory may have been edited before the adoption, so a host that still tries to serve counts as well.
   return hosts.filter((host) => host.desiredRole === 'server' || host.isUp('server'));

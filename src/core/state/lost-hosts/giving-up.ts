@@ -2,7 +2,6 @@ import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import type { ReachedHost } from '../observed/host.js';
 import { valueOr } from '../observed/known.js';
-import { isRoleVolumeOffline } from '../role-directory.js';
 import { isLostAndSilent } from './declared-lost.js';
 
 // Decides whether a run may give a host up, which means to continue without it and to remove its etcd member. That
@@ -37,7 +36,7 @@ export function mayStartUnguarded(facts: Facts, { observation, mayHostHeadscale 
   const wasGuarded = facts.isAdopted && !mayHostHeadscale;
   if (inspected === undefined) return !wasGuarded;
   const hasNoContainers = inspected.engine !== undefined || inspected.takenDown !== undefined;
-  if (hasNoContainers && !isRoleVolumeOffline(inspected)) return !wasGuarded || lacksGuardFiles(inspected);
+  if (hasNoContainers && inspected.roleFile !== 'unknown') return !wasGuarded || lacksGuardFiles(inspected);
   const server = valueOr(inspected.services, null)?.server;
   if (server === undefined) return !wasGuarded || Boolean(inspected.guardDifferences?.length);
 

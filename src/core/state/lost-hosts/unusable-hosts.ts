@@ -6,7 +6,6 @@ import { withNodeNames } from '../node-names/host-to-node-mapping.js';
 import type { ReachedHost, Unreachable } from '../observed/host.js';
 import { valueOr } from '../observed/known.js';
 import type { NodeMapping } from '../observed/observation.js';
-import { isRoleVolumeOffline } from '../role-directory.js';
 import { isDeclaredLost, isLostAndSilent } from './declared-lost.js';
 
 // A server that the operator has given up may still answer SSH: its disk has turned read-only, its Docker engine no
@@ -148,7 +147,7 @@ function isFailedServer({ state, members, mapping, entry, machine }: Candidate):
   if (node !== undefined) return node.hasServerMetadata;
   // The run that removes the host from the cluster has deleted its Node by the time of its last observation.
   // No commit is recorded while a rollout is pending, so the base may date from before the host's promotion.
-  const isSetUpAsAgent = (machine.roleFile ?? 'agent') === 'agent' && !isRoleVolumeOffline(machine);
+  const isSetUpAsAgent = (machine.roleFile ?? 'agent') === 'agent';
   const isLostAgent = isDeclaredLost(state.desired, entry) && entry.host.role !== 'server' && isSetUpAsAgent;
   return entry.leaving && !isLostAgent;
 }

@@ -248,8 +248,8 @@ export interface ReachedHost {
 
   // --- The role file and the guards
 
-  /** The role that the guards allow to start. */
-  readonly roleFile: RoleFile;
+  /** The role that the guards allow to start. `unknown` if it could not be read, as in a volume while Docker is down. */
+  readonly roleFile: RoleFile | 'unknown';
   /**
    * Compose: set if the role directory is this Docker volume, and not fleet-role.d. Advice reaches it in a container of
    * `image`. With `hasStrandedFiles`, fleet-role.d still has files that an apply moves into the volume.

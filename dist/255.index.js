@@ -12,11 +12,12 @@ export const modules = {
 /* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37067);
 /* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(44708);
 /* harmony import */ var _actions_http_client_lib_proxy__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19783);
-/* harmony import */ var _adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92432);
+/* harmony import */ var _adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(92432);
 /* harmony import */ var _adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(95070);
-/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32789);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19209);
-/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81513);
+/* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32789);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(81513);
+/* harmony import */ var _remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53306);
 var __addDisposableResource = (undefined && undefined.__addDisposableResource) || function (env, value, async) {
     if (value !== null && value !== void 0) {
         if (typeof value !== "object" && typeof value !== "function") throw new TypeError("Object expected.");
@@ -78,6 +79,7 @@ var __disposeResources = (undefined && undefined.__disposeResources) || (functio
 
 
 
+
 const IDLE_SECONDS = 60;
 const TOTAL_SECONDS = 1800;
 const MAX_PAUSE_SECONDS = 60;
@@ -85,7 +87,7 @@ const MAX_REDIRECTS = 20;
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 async function download(url, options) {
     const { totalSeconds = TOTAL_SECONDS } = options;
-    const { signal: deadline, cancel } = (0,_adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_5__/* .runningTimeout */ .X2)(totalSeconds);
+    const { signal: deadline, cancel } = (0,_adapters_os_running_time_js__WEBPACK_IMPORTED_MODULE_6__/* .runningTimeout */ .X2)(totalSeconds);
     const signal = options.signal === undefined ? deadline : AbortSignal.any([deadline, options.signal]);
     const attempt = async () => signal.aborted ? { why: 'was not requested' } : followRedirects(new URL(url), options, signal);
     const schedule = (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_4__/* .retryForAMinute */ .vq)({ sleep: options.sleep ?? (0,_adapters_os_wait_js__WEBPACK_IMPORTED_MODULE_4__/* .realSleep */ .uk)(signal), signal });
@@ -95,11 +97,11 @@ async function download(url, options) {
         until: (last) => Buffer.isBuffer(last) || !last.isTransient,
     }).finally(cancel);
     if (Buffer.isBuffer(result))
-        return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .known */ .eO)(result);
+        return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .known */ .eO)(result);
     if (!signal.aborted)
-        return (result.isTransient ? _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .outage */ .Qe : _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .unknown */ .L5)(`${url} ${result.why}`);
+        return (result.isTransient ? _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .outage */ .Qe : _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .unknown */ .L5)(`${url} ${result.why}`);
     const cause = deadline.aborted ? `it took more than ${totalSeconds} seconds` : 'the run was cancelled';
-    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .unknown */ .L5)(`${url} could not be downloaded: ${cause}`);
+    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .unknown */ .L5)(`${url} could not be downloaded: ${cause}`);
 }
 function readRequestedPause(result) {
     const { retryAfter = '' } = Buffer.isBuffer(result) ? {} : result;
@@ -120,7 +122,7 @@ async function followRedirects(first, options, signal) {
     }
     catch (error) {
         const cause = error instanceof AggregateError ? error.errors[0] : error;
-        return { why: `could not be downloaded: ${(0,_core_messages_errors_js__WEBPACK_IMPORTED_MODULE_7__/* .messageOf */ .bD)(cause)}`, isTransient: true };
+        return { why: `could not be downloaded: ${(0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_5__/* .redactSecrets */ .fp)((0,_core_messages_errors_js__WEBPACK_IMPORTED_MODULE_8__/* .messageOf */ .bD)(cause))}`, isTransient: true };
     }
 }
 async function get(url, { maxBytes, idleSeconds = IDLE_SECONDS }, signal) {
@@ -149,7 +151,7 @@ async function get(url, { maxBytes, idleSeconds = IDLE_SECONDS }, signal) {
                 idle.refresh();
                 size += chunk.length;
                 if (size > maxBytes)
-                    return { why: `is larger than ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(maxBytes)}` };
+                    return { why: `is larger than ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__/* .formatBytes */ .z)(maxBytes)}` };
                 chunks.push(chunk);
             }
             return Buffer.concat(chunks);

@@ -302,8 +302,8 @@ var report_document = __webpack_require__(28075);
 var topology = __webpack_require__(18218);
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/confidential-output.js
 var confidential_output = __webpack_require__(71896);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 19 modules
-var invocation_context = __webpack_require__(96128);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 21 modules
+var invocation_context = __webpack_require__(78856);
 // EXTERNAL MODULE: ./lib/engine/commands/status.js
 var commands_status = __webpack_require__(94399);
 // EXTERNAL MODULE: ./lib/workstation/inventory-editor/ignored-files.js
@@ -1290,7 +1290,8 @@ function rolloutSteps(project, when, command) {
     ];
 }
 function adoptionRestarts(project) {
-    const affected = project.fleet.clusters.filter((cluster) => willRollOut(project, cluster) && cluster.hosts.some(({ runtime }) => runtime === 'compose'));
+    const lacksGuards = (host) => host.runtime === 'compose' && !(0,collection_override/* isOverrideListedByPlaybook */.yx)(host);
+    const affected = project.fleet.clusters.filter((each) => willRollOut(project, each) && each.hosts.some(lacksGuards));
     return affected.length === 0
         ? ''
         : ` It drains and recreates the outdated k3s containers, one at a time.${restartCaveats(affected)}`;
@@ -1325,9 +1326,9 @@ function terminalSteps(project, { checks, commands }, options) {
     const mayBeAdopted = project.fleet.clusters.every(({ isEnabled, hosts }) => isEnabled && hosts[0]?.sources.has(fleet_variables/* ENABLED */.ez));
     const purpose = mayBeAdopted ? 'Apply these settings' : 'Adopt the cluster with its current roles';
     const restarts = adoptionRestarts(project);
-    const effect = restarts === '' ? ', and restarts nothing:' : `.${restarts}`;
+    const effect = restarts === '' ? ':' : `.${restarts}`;
     const apply = applyCommand(project, options);
-    steps.push([`${purpose}. This asks first${effect}`, apply]);
+    steps.push([`${purpose}. This shows its plan and asks first${effect}`, apply]);
     steps.push(...rolloutSteps(project, 'Before', `${apply} --rollout all`));
     return steps;
 }

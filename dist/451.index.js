@@ -29,8 +29,8 @@ var legend = __webpack_require__(28576);
 var report_verdict = __webpack_require__(8031);
 // EXTERNAL MODULE: ./lib/core/settings/settings.js + 1 modules
 var settings = __webpack_require__(19633);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 19 modules
-var invocation_context = __webpack_require__(96128);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 21 modules
+var invocation_context = __webpack_require__(78856);
 // EXTERNAL MODULE: ./lib/engine/commands/invocation/io.js
 var invocation_io = __webpack_require__(84078);
 // EXTERNAL MODULE: ./lib/engine/commands/merge-prediction/plan-merge.js + 2 modules

@@ -5432,8 +5432,8 @@ var maintenance_progress = __webpack_require__(22872);
 
 
 const RESUME = 'Unless an apply is in progress, run:';
-const roleFileDiffers = (_facts, { name, current, desiredRole }) => {
-    if (current?.roleFile == null || current.roleFile === desiredRole)
+const roleFileDiffers = (_facts, { name, current, desiredRole, hasRoleFile }) => {
+    if (!hasRoleFile || current?.roleFile === desiredRole)
         return null;
     return (0,finding/* finding */.gk)(`The role file of ${name} would keep k3s from restarting.`, RESUME, remedy/* APPLY */.pJ);
 };
@@ -6194,7 +6194,7 @@ function explainWrongRole(facts, host, actualRole, evidence) {
     return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, describeDeclaringRole(facts, host, actualRole), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, actualRole));
 }
 function canApplyChangeRole(facts, host, actualRole) {
-    const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.current?.roleFile != null;
+    const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.hasRoleFile;
     if (isAdopted || facts.members.recoveries.lastReset !== null)
         return true;
     return (actualRole === 'agent' && (host.isMember || host.isOnSqlite)) || (0,_core_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .makesUpForLoss */ .B5)(facts, host);
@@ -7401,7 +7401,7 @@ function describeHowToReach(hosts) {
     return clauses.join(' and ');
 }
 function hasManagedHost({ hosts }) {
-    return hosts.some(({ current }) => current?.clusterId != null || current?.roleFile != null);
+    return hosts.some(({ current, hasRoleFile }) => current?.clusterId != null || hasRoleFile);
 }
 
 
@@ -7440,10 +7440,10 @@ function listHostsWithOrphanedGuards(facts) {
     const { possible } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .estimateMembership */ .B7)(facts);
     if (possible.length === 0 || !possible.every(_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ) || hosts.some((host) => host.hasServerData))
         return [];
-    return hosts.filter(({ current, recovery }) => {
+    return hosts.filter(({ current, recovery, hasRoleFile }) => {
         if (current?.managedFiles !== 'own')
             return false;
-        const hasRemovableRoleFile = current.roleFile !== null && !current.keepsRoleFile;
+        const hasRemovableRoleFile = hasRoleFile && !current.keepsRoleFile;
         return current.clusterId !== null || recovery.record !== null || hasRemovableRoleFile;
     });
 }
@@ -9278,64 +9278,6 @@ function withOrphanedVarsWarnings(head, paths, had, has) {
 
 /***/ }),
 
-/***/ 56100:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P: () => (/* binding */ withHiddenFileProblems),
-/* harmony export */   m: () => (/* binding */ withHiddenFileWarnings)
-/* harmony export */ });
-/* harmony import */ var _core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(8763);
-/* harmony import */ var _core_messages_problem_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64887);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35498);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(71185);
-
-
-
-
-function withHiddenFileWarnings(fleet, base, head) {
-    const hiddenBefore = new Set((0,_core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__/* .findHiddenFiles */ .Lp)(base).map(({ file }) => file));
-    const warnings = (0,_core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__/* .findHiddenFiles */ .Lp)(head)
-        .filter(({ file }) => !hiddenBefore.has(file))
-        .map((hidden) => (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_2__/* .warnAboutFile */ ._4)(hidden.file, { code: 'unread-variables', message: describeHidden(hidden, []) }));
-    if (warnings.length === 0)
-        return fleet;
-    const withWarnings = (cluster) => {
-        const unreported = warnings.filter(({ file }) => !cluster.problems.some((problem) => problem.file === file));
-        return { ...cluster, warnings: [...unreported, ...cluster.warnings] };
-    };
-    return { ...fleet, clusters: fleet.clusters.map(withWarnings) };
-}
-function withHiddenFileProblems(cluster, groups, reader) {
-    const namesIn = (path) => [...reader.variablesIn(path).variables.keys()];
-    const problems = (0,_core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__/* .findHiddenFiles */ .Lp)(reader.paths).flatMap((hidden) => {
-        const { file, target } = hidden;
-        const affected = new Set((0,_core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsOfTarget */ .E$)(target, groups));
-        if (!cluster.hosts.some(({ name }) => affected.has(name)))
-            return [];
-        const stillSet = (0,_core_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_0__/* .variablesFiles */ .f3)(reader.paths).get(target)?.flatMap(namesIn) ?? [];
-        const lost = namesIn(file).filter((name) => controlsFleetRole(name) && !stillSet.includes(name));
-        if (lost.length === 0)
-            return [];
-        const message = describeHidden(hidden, lost);
-        return [{ code: 'unread-variables', message, namesFile: true, file, line: null, hosts: [] }];
-    });
-    if (problems.length === 0)
-        return cluster;
-    return { ...cluster, isEnabled: null, valid: false, problems, warnings: [] };
-}
-function controlsFleetRole(name) {
-    return name.startsWith('fleet_role_') || name === `${_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}role_controller`;
-}
-function describeHidden({ file, hiddenBy }, lost) {
-    const effect = lost.length === 0 ? '' : ` That unsets ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(lost)}.`;
-    const fix = hiddenBy.endsWith('/') ? 'Move the file into that directory' : 'Merge the two files';
-    return `${file} is not read, by Ansible or fleet-role, because ${hiddenBy} hides it.${effect} ${fix}.`;
-}
-
-
-/***/ }),
-
 /***/ 65118:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -11132,8 +11074,6 @@ var paths = __webpack_require__(99600);
 var search_rounds = __webpack_require__(57554);
 // EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
 var variables_files = __webpack_require__(8763);
-// EXTERNAL MODULE: ./lib/core/fleet/diff/hidden-variables.js
-var hidden_variables = __webpack_require__(56100);
 // EXTERNAL MODULE: ./lib/core/fleet/discovery/group-names.js
 var group_names = __webpack_require__(759);
 // EXTERNAL MODULE: ./lib/core/fleet/topology/clusters.js + 10 modules
@@ -11265,7 +11205,6 @@ async function variablesElsewhere(files, source, { groups }, clusters) {
 
 
 
-
 function playbookDirOf({ playbookDir }) {
     return playbookDir == null ? null : (0,paths/* normalizePath */.Fd)(playbookDir);
 }
@@ -11292,11 +11231,7 @@ async function scanSources(files, inputs, places, areGuesses = false) {
             plausible.push(location);
         const hasClusters = declared.clusters.length > 0;
         const unread = hasClusters ? await unreadFiles(files, location, playbookDir, inventory, declared.clusters) : [];
-        const ownPaths = hasClusters ? (0,variables_files/* filesToRead */.lG)(files.entries, [location], playbookDir) : [];
-        const hiddenReader = new commit_reader/* CommitReader */.f(contents, inputs.vaultPassword, ownPaths);
-        const clusters = declared.clusters
-            .map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }))
-            .map((each) => (0,hidden_variables/* withHiddenFileProblems */.P)(each, inventory.groups, hiddenReader));
+        const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }));
         const candidate = { location, inventory, paths, clusters, isCertain: declared.isCertain };
         if (hasClusters && !(areGuesses && isOtherYaml(candidate)))
             found.push(candidate);
@@ -16343,7 +16278,6 @@ function isTruthy(result) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   A1: () => (/* binding */ inventoryFolders),
-/* harmony export */   E$: () => (/* binding */ hostsOfTarget),
 /* harmony export */   Gl: () => (/* binding */ appliesTo),
 /* harmony export */   Hy: () => (/* binding */ variablesFolders),
 /* harmony export */   Lp: () => (/* binding */ findHiddenFiles),
@@ -16357,6 +16291,7 @@ function isTruthy(result) {
 /* harmony export */   fX: () => (/* binding */ linkedVariables),
 /* harmony export */   lG: () => (/* binding */ filesToRead)
 /* harmony export */ });
+/* unused harmony export hostsOfTarget */
 /* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(99600);
 
 const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;
@@ -18313,8 +18248,7 @@ function restoreQuorum(facts) {
     const advised = (0,_core_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__/* .votersToStart */ .JE)(facts);
     const isSafeVoter = (host) => {
         const wasMember = host.current?.clusterId != null || host.recovery.record !== null || advised.includes(host);
-        const hasRoleFile = host.current?.roleFile !== null;
-        return certain.includes(host) && wasMember && hasRoleFile && !(0,_core_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__/* .isDisputed */ .hi)(facts, host);
+        return certain.includes(host) && wasMember && host.hasRoleFile && !(0,_core_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__/* .isDisputed */ .hi)(facts, host);
     };
     const why = 'The cluster needs this server to regain quorum.';
     return facts.hosts
@@ -18522,7 +18456,7 @@ function mayBelongToCluster(facts, host) {
         return true;
     const wasInspected = host.service('agent') !== null;
     if (wasInspected)
-        return host.runningRole !== null && host.current?.roleFile !== null;
+        return host.runningRole !== null && host.hasRoleFile;
     return isOnRecord(facts, host) && !facts.state.intent.forceUnreachable;
 }
 function isOnRecord(facts, host) {
@@ -19189,8 +19123,6 @@ var option_names = __webpack_require__(38758);
 var rollout = __webpack_require__(20087);
 // EXTERNAL MODULE: ./lib/core/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(32541);
-// EXTERNAL MODULE: ./lib/core/state/role-directory.js
-var role_directory = __webpack_require__(36123);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
 var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/headscale.js
@@ -19229,7 +19161,6 @@ function headscaleNotes(facts) {
 }
 
 ;// CONCATENATED MODULE: ./lib/core/plan/notes/pending-work.js
-
 
 
 
@@ -19296,7 +19227,7 @@ function describeErrorAndFix(host, observation) {
 }
 function describeSkippedFormerServer(host, observation) {
     const { name, answersSsh } = host;
-    const unfenced = observation.inspected !== undefined && (0,role_directory/* isRoleVolumeOffline */.k)(observation.inspected)
+    const unfenced = observation.inspected?.engine !== undefined && observation.inspected.roleVolume !== undefined
         ? ' It cannot be fenced without Docker, which a watchdog may start within minutes. Its server then idles, because its member is gone.'
         : '';
     const state = answersSsh
@@ -19624,7 +19555,7 @@ function adoptionGoal(facts, changes, steps) {
     const hasWork = steps.length > 0 || hosts.some((host) => host.unknownReadiness !== null);
     if (!hasWork)
         return [];
-    const isResumed = hosts.every(({ current }) => current === null || (current.hasGuards && current.roleFile !== null));
+    const isResumed = hosts.every(({ current, hasRoleFile }) => current === null || (current.hasGuards && hasRoleFile));
     return [{ ...outline_goals/* ADOPTION */.Db, isResumed }];
 }
 function observedGoal(facts, change, steps) {
@@ -22731,7 +22662,7 @@ function afterPrepareService(facts, host, step) {
             ...changeService(host, step.role, { state: 'stopped', guarded: true, taints }),
             agentCommands: host.current?.agentCommands ?? peer?.current?.agentCommands,
             hasAgentToken: peer?.current?.hasAgentToken ?? host.current?.hasAgentToken,
-            ...newContainerSettings(host, step.role, step.joinUrl, step.joinUrl),
+            ...newContainerSettings(host, step.role, step.joinUrl),
             tlsSans: undefined,
             serverLeftovers: [],
             serverForm: undefined,
@@ -22841,8 +22772,8 @@ function startedService(host, role) {
     const running = changeService(host, role, { state: 'running', guarded: true });
     return { ...running, trustedCa: undefined, serverCa: undefined };
 }
-function newContainerSettings({ host, current }, role, joinUrl = current?.joinUrl ?? '', urlInEnv = (0,collection_settings/* urlForContainer */.uU)(host, role, joinUrl)) {
-    const containerJoinUrl = current?.containerJoinUrl === undefined ? undefined : urlInEnv;
+function newContainerSettings({ host, current }, role, joinUrl = current?.joinUrl ?? '') {
+    const containerJoinUrl = current?.containerJoinUrl === undefined ? undefined : (0,collection_settings/* urlForContainer */.uU)(host, role, joinUrl);
     return { hasStaleJoinUrl: false, staleSettings: [], ...(0,container_settings/* withStaleUrl */.j)(host, role, { joinUrl, containerJoinUrl }) };
 }
 
@@ -25957,7 +25888,7 @@ function checkRole(facts, host) {
         return (0,_core_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host]);
     const failsToJoin = host.entry.isOutOfTurn && host.keepsExiting && host.isUp('server') && host.current?.clusterId;
     const roleByDatastore = host.isMember || host.isOnSqlite || failsToJoin ? 'server' : 'agent';
-    const observedRoles = [host.runningRole, host.current?.roleFile, roleByDatastore];
+    const observedRoles = [host.runningRole, host.hasRoleFile ? host.current?.roleFile : null, roleByDatastore];
     const hasOtherRole = observedRoles.some((role) => role != null && role !== host.desiredRole);
     return hasOtherRole ? [refuseUntilApplied([host.name])] : [];
 }
@@ -32351,7 +32282,8 @@ function describeUnapplied(report) {
         });
         if (retried.some(({ basis }) => basis?.record?.isForecast))
             return [headline, `${cause} Fix the cause below, or revert that commit.`];
-        return [headline, `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`];
+        const mayApply = isBaseValid && retried.every(({ cluster }) => cluster.valid);
+        return [headline, `${cause} Revert that commit${mayApply ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`];
     }
     if (awaitsReview) {
         const accept = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .failsForReview */ .Ro)(report) ? ', and re-run this check' : ' after the merge';
@@ -32824,10 +32756,12 @@ function describeHostGoals(plan) {
 /* harmony export */   d$: () => (/* binding */ formatRecordTimes)
 /* harmony export */ });
 /* harmony import */ var _core_diagnosis_cluster_stale_commit_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2031);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(82850);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5423);
+/* harmony import */ var _core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24604);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38758);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(82850);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5423);
+
 
 
 
@@ -32846,22 +32780,24 @@ function describeRecordedState({ plan: { clusters } }) {
     if (clusters.some(({ basis }) => basis?.record?.awaitsUpgrade))
         return [
             'The nodes do not run the k3s release that was merged last.',
-            `Unless its apply is about to start, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('apply')}. Then re-run this check.`,
+            `Unless its apply is about to start, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('apply')}. Then re-run this check.`,
         ];
     const waiting = clusters.find(({ basis }) => basis?.record?.awaited.length);
     if (waiting !== undefined) {
         const { awaited: hosts = [], areUnreachable } = waiting.basis?.record ?? {};
         const [was, it] = hosts.length > 1 ? ['were', 'they are'] : ['was', 'it is'];
+        const dropsServer = waiting.changes.some(({ host, role }) => hosts.includes(host) && role.from === 'server' && role.to !== 'server');
+        const ifDead = `If a server is dead, follow ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/trouble/repair-server.md#replace-a-dead-server')} instead.`;
         return [
-            `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)} ${was} ${areUnreachable ? 'unreachable' : 'unusable'} at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
-            `${areUnreachable ? `Once ${it} back` : 'A status shows the fix. After that fix'}, ${adviseStatus()}`,
+            `${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts)} ${was} ${areUnreachable ? 'unreachable' : 'unusable'} at ${formatRecordTimes([waiting])}, so this merge would be refused.`,
+            `${areUnreachable ? `Once ${it} back` : 'A status shows the fix. After that fix'}, ${adviseStatus()}${dropsServer ? ` ${ifDead}` : ''}`,
         ];
     }
     const plan = clusters.find(({ basis, refusals }) => basis?.record?.isCatchingUp && refusals.length === 0);
     if (plan === undefined)
         return null;
     return [
-        `Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .Sn)(plan)}`,
+        `Merging installs a k3s release that was declared earlier: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .Sn)(plan)}`,
         `The nodes lacked it at ${formatRecordTimes([plan])}.`,
     ];
 }
@@ -32896,12 +32832,12 @@ function describeDoubt(plan) {
     ];
 }
 function formatRecordTimes(plans) {
-    const times = plans.flatMap(({ basis }) => (basis?.record ? (0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTime */ .fU)(basis.record.takenAt / 1000) : []));
-    return times.length === 0 ? null : (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)([...new Set(times)]);
+    const times = plans.flatMap(({ basis }) => (basis?.record ? (0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTime */ .fU)(basis.record.takenAt / 1000) : []));
+    return times.length === 0 ? null : (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)([...new Set(times)]);
 }
 function adviseStatus() {
-    return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
-        action: `run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}, and re-run this check.`,
+    return (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .byFrontEnd */ .wh)({
+        action: `run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('status')}, and re-run this check.`,
         cli: 'run the workflow on GitHub in the mode status, and then this command again.',
     });
 }
@@ -34506,7 +34442,7 @@ function findSqliteServers(facts) {
     const adopted = hosts.filter(({ current }) => current?.roleFile === 'server');
     if (adopted.length > 0)
         return adopted;
-    const hasRoleFiles = facts.hosts.some(({ current }) => current?.roleFile != null);
+    const hasRoleFiles = facts.hosts.some(({ hasRoleFile }) => hasRoleFile);
     if (hasRoleFiles && !possible.every(isObserved))
         return [];
     return hosts.filter((host) => host.desiredRole === 'server' || host.isUp('server'));
@@ -35216,6 +35152,9 @@ class HostFacts {
             return this.host.runtime === 'native';
         return _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
     }
+    get hasRoleFile() {
+        return this.current !== null && this.current.roleFile !== null && this.current.roleFile !== 'unknown';
+    }
     get hasFenceFile() {
         return this.current?.roleFile === 'nobody';
     }
@@ -35223,7 +35162,7 @@ class HostFacts {
         if (this.current === null)
             return false;
         const { roleFile, containerAllowsServer } = this.current;
-        if (roleFile === null || roleFile === 'server' || containerAllowsServer)
+        if (!this.hasRoleFile || roleFile === 'server' || containerAllowsServer)
             return false;
         const server = this.service('server');
         if (server === null)
@@ -35845,10 +35784,8 @@ function storedWork({ members }) {
 /* harmony export */   cc: () => (/* binding */ wasGivenUp)
 /* harmony export */ });
 /* unused harmony export mayStartUnguarded */
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
-/* harmony import */ var _role_directory_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(36123);
-/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
-
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19209);
+/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74145);
 
 
 function mayGiveUp(facts, host) {
@@ -35869,9 +35806,9 @@ function mayStartUnguarded(facts, { observation, mayHostHeadscale }) {
     if (inspected === undefined)
         return !wasGuarded;
     const hasNoContainers = inspected.engine !== undefined || inspected.takenDown !== undefined;
-    if (hasNoContainers && !(0,_role_directory_js__WEBPACK_IMPORTED_MODULE_0__/* .isRoleVolumeOffline */ .k)(inspected))
+    if (hasNoContainers && inspected.roleFile !== 'unknown')
         return !wasGuarded || lacksGuardFiles(inspected);
-    const server = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(inspected.services, null)?.server;
+    const server = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(inspected.services, null)?.server;
     if (server === undefined)
         return !wasGuarded || Boolean(inspected.guardDifferences?.length);
     if (server.state === 'absent')
@@ -35879,7 +35816,7 @@ function mayStartUnguarded(facts, { observation, mayHostHeadscale }) {
     if (!server.guarded)
         return true;
     const isUp = server.state === 'running' || server.state === 'starting';
-    return isUp && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(inspected.datastore, null) === 'none' && !server.isCrashLooping;
+    return isUp && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(inspected.datastore, null) === 'none' && !server.isCrashLooping;
 }
 function lacksGuardFiles({ roleFile, hasGuards, hasEarlierGuards }) {
     return roleFile === null || !(hasGuards || hasEarlierGuards);
@@ -35887,7 +35824,7 @@ function lacksGuardFiles({ roleFile, hasGuards, hasEarlierGuards }) {
 function wasGivenUp({ members, state }, host) {
     const member = members.memberOf(host.host);
     if (host.isMember && member !== null)
-        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isLostAndSilent */ ._)(state, host.entry, member);
+        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_0__/* .isLostAndSilent */ ._)(state, host.entry, member);
     const { deferred = [], removed = [] } = members.record?.pending ?? {};
     if (host.node === null)
         return removed.some((each) => each.host === host.name);
@@ -35904,12 +35841,10 @@ function wasGivenUp({ members, state }, host) {
 /* harmony export */   $: () => (/* binding */ withoutUnusableHosts),
 /* harmony export */   b: () => (/* binding */ withUnreachable)
 /* harmony export */ });
-/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(29306);
+/* harmony import */ var _core_text_shorten_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29306);
 /* harmony import */ var _node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81464);
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19209);
-/* harmony import */ var _role_directory_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(36123);
-/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74145);
-
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19209);
+/* harmony import */ var _declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74145);
 
 
 
@@ -35960,12 +35895,12 @@ function withDeclaredNames(state, names) {
     return (0,_node_names_host_to_node_mapping_js__WEBPACK_IMPORTED_MODULE_0__/* .withNodeNames */ .JL)(state, new Map([...declared, ...names]));
 }
 function listAnsweringLostHosts({ desired, observed }) {
-    const records = [...observed.servers.values()].map(({ record }) => (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_3__/* .valueOr */ .dd)(record, null));
+    const records = [...observed.servers.values()].map(({ record }) => (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_2__/* .valueOr */ .dd)(record, null));
     const deferred = new Set(records.flatMap((record) => record?.pending?.deferred ?? []));
     return desired.hosts.flatMap((entry) => {
         const { name, role } = entry.host;
         const isListedAsLost = desired.cluster.lostHosts?.includes(name) && role !== 'server';
-        const mayBeGivenUp = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeclaredLost */ .H)(desired, entry) || isListedAsLost || deferred.has(name) || entry.listedAt !== undefined;
+        const mayBeGivenUp = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(desired, entry) || isListedAsLost || deferred.has(name) || entry.listedAt !== undefined;
         const machine = observed.hosts.get(name);
         return machine?.kind === 'reached' && mayBeGivenUp ? { entry, machine } : [];
     });
@@ -35983,7 +35918,7 @@ function findSubstituteObservation(candidate) {
     if (!isFormerHost && !isFailedServer(candidate))
         return null;
     if (!isFormerHost && isOtherMachine(candidate)) {
-        const reported = (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_4__/* .shortenLine */ .a)(machine.nodeName ?? '');
+        const reported = (0,_core_text_shorten_js__WEBPACK_IMPORTED_MODULE_3__/* .shortenLine */ .a)(machine.nodeName ?? '');
         const message = `The machine at the address of ${name} reports the node name ${reported}.`;
         return { kind: 'unreachable', answersSsh: true, message };
     }
@@ -35998,14 +35933,14 @@ function isFailedServer({ state, members, mapping, entry, machine }) {
     const nodeName = mapping.names.get(entry.host.name) ?? null;
     const member = members.memberOf({ ...entry.host, nodeName });
     if (member !== null)
-        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isLostAndSilent */ ._)(state, entry, member);
+        return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isLostAndSilent */ ._)(state, entry, member);
     if (nodeName === null && !members.areAllMatched)
         return false;
     const node = members.nodes.get(nodeName ?? '');
     if (node !== undefined)
         return node.hasServerMetadata;
-    const isSetUpAsAgent = (machine.roleFile ?? 'agent') === 'agent' && !(0,_role_directory_js__WEBPACK_IMPORTED_MODULE_1__/* .isRoleVolumeOffline */ .k)(machine);
-    const isLostAgent = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeclaredLost */ .H)(state.desired, entry) && entry.host.role !== 'server' && isSetUpAsAgent;
+    const isSetUpAsAgent = (machine.roleFile ?? 'agent') === 'agent';
+    const isLostAgent = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(state.desired, entry) && entry.host.role !== 'server' && isSetUpAsAgent;
     return entry.leaving && !isLostAgent;
 }
 function isOtherMachine({ state, members, mapping, entry, machine }) {
@@ -36019,7 +35954,7 @@ function isOtherMachine({ state, members, mapping, entry, machine }) {
         return true;
     if (machine.clusterId === members.identity || machine.roleFile === 'nobody')
         return false;
-    return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeclaredLost */ .H)(state.desired, entry) || !members.nodes?.has(reported);
+    return (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(state.desired, entry) || !members.nodes?.has(reported);
 }
 function whyUnusable(name, machine, stepFailure) {
     if (machine.engine !== undefined)
@@ -38056,8 +37991,7 @@ function swappedRole({ host, entry, current, desiredRole, runningRole }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   d: () => (/* binding */ inRoleDirectory),
-/* harmony export */   k: () => (/* binding */ isRoleVolumeOffline)
+/* harmony export */   d: () => (/* binding */ inRoleDirectory)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50264);
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
@@ -38073,9 +38007,6 @@ function inRoleDirectory(host, observed, script) {
     const options = ['--rm', '--network=none', '-v', `${volume.name}:/v`, '-w', '/v', '--entrypoint', 'sh'];
     const inVolume = `${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .shellWords */ .CH)([...(0,_core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__/* .dockerCommand */ .Q2)(host), 'run', ...options, volume.image])} -c ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quote */ .hD)(script)}`;
     return volume.hasStrandedFiles ? `${onHost} && ${inVolume}` : inVolume;
-}
-function isRoleVolumeOffline({ roleVolume, engine }) {
-    return roleVolume !== undefined && engine !== undefined;
 }
 
 
@@ -38179,6 +38110,8 @@ function testMarks(facts, host, hasBlocker) {
     const { deferred, unverified } = (0,_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_0__/* .storedWork */ .RD)(facts);
     const isLeftDown = (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).length > 0 && (0,_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isDown */ .Pj)(facts, host);
     const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
+    const isOutdated = (host.staleSettings.length > 0 && !host.needsManualRestart) || host.current?.hasStaleJoinUrl;
+    const awaitsRollout = isOutdated && facts.state.desired.cluster.settings?.rollsOut;
     const awaitsInstallation = host.desiredRole === 'agent' && host.current !== null && !host.isProvisioned;
     return {
         named: maintenance?.host === name,
@@ -38193,7 +38126,7 @@ function testMarks(facts, host, hasBlocker) {
         'stale-member': host.hasStaleMember,
         unreachable: isUnreachable,
         blocked: (hasBlocker || awaitsInstallation) && !isUnreachable && !host.isTakenOut,
-        unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
+        unsettled: needsWork || awaitsRollout || deferred.includes(name) || unverified.includes(name),
         backup: (0,_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_4__/* .hasRecordedBackup */ .tq)(facts, host),
         swapped: facts.isAdopted && (0,_role_controller_js__WEBPACK_IMPORTED_MODULE_2__/* .swappedRole */ .Vn)(host) !== null,
     };
@@ -41313,7 +41246,7 @@ function buildObservation(host, project, probeOutput) {
         services: whyUnknown === null ? (0,known/* known */.eO)(services) : (0,known/* unknown */.L5)(whyUnknown),
         engine: whyUnknown === project.dockerError ? project.engine : undefined,
         missingServices: missingServices(host, project),
-        roleFile: parseRoleFile(files.get('role')),
+        roleFile: project.unreadFiles === null ? parseRoleFile(files.get('role')) : 'unknown',
         roleVolume: observeRoleVolume(host, project),
         ...observeGuards(project),
         serverLeftovers: serverLeftovers(host, project),
@@ -41960,7 +41893,8 @@ function prepareService(context, step) {
     const { host, observed, project } = context;
     if (project.definitions[step.role] === null)
         return refuse(`The Compose files define no service that runs k3s ${step.role}. Add one, then retry.`);
-    const settings = { ...step, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
+    const joinUrl = (0,collection_settings/* urlForContainer */.uU)(host, step.role, step.joinUrl);
+    const settings = { ...step, joinUrl, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
     const edits = writeRoleFilesScript(project, { 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);
     const create = runsK3s(context, step.role) ? '' : createContainerScript(project, step.role);
     return { script: edits + create, seconds: BUILD_SECONDS };
@@ -44784,7 +44718,7 @@ function unknownObservation(why, dataDir) {
     return {
         kind: 'reached',
         services: (0,known/* unknown */.L5)(why),
-        roleFile: null,
+        roleFile: 'unknown',
         hasGuards: false,
         joinUrl: '',
         clusterId: null,
@@ -48843,7 +48777,7 @@ async function withConfidentialOutput(context, command) {
 
 /***/ }),
 
-/***/ 96128:
+/***/ 78856:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -49119,6 +49053,33 @@ function listUses(inventory) {
 var host_pairs = __webpack_require__(65118);
 // EXTERNAL MODULE: ./lib/core/fleet/diff/lost-hosts.js
 var lost_hosts = __webpack_require__(43628);
+// EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
+var variables_files = __webpack_require__(8763);
+;// CONCATENATED MODULE: ./lib/core/fleet/diff/lost-switch.js
+
+
+function findLostSwitch(edit, paths) {
+    const { before, after, baseInventory, inventory } = edit;
+    const [old, host] = [before.hosts[0], after.hosts[0]];
+    if (before.isEnabled !== true || old === undefined || host === undefined)
+        return null;
+    const isBlank = (value) => (value ?? '') === '';
+    const name = isBlank(baseInventory.valuesOf(old.name, fleet_variables/* ENABLED */.ez)[0]?.written) ? `${fleet_variables/* PREFIX */.H3}role_controller` : fleet_variables/* ENABLED */.ez;
+    const [was, ...overridden] = baseInventory.valuesOf(old.name, name);
+    const [now] = inventory.valuesOf(host.name, name);
+    const isOldFalse = overridden.some(({ source, written }) => source === now?.source && written === now.written);
+    if (was === undefined || !(isBlank(now?.written) || (isOldFalse && !after.isEnabled)))
+        return null;
+    const isFileRead = [...inventory.paths, ...(0,variables_files/* variablesFiles */.f3)(paths).values()].flat().includes(was.file ?? '');
+    if (name !== fleet_variables/* ENABLED */.ez && (after.isEnabled || isFileRead))
+        return null;
+    const cause = isFileRead
+        ? `This file no longer sets ${name}`
+        : `This file is gone or no longer read, and had ${name}`;
+    const message = `${cause}. Restore it. To turn fleet-role off and remove the guards, set the variable to false instead.`;
+    return { code: 'bad-value', message, file: was.file, line: null, hosts: [] };
+}
+
 // EXTERNAL MODULE: external "node:util"
 var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./lib/core/fleet/discovery/doubts.js
@@ -49576,7 +49537,9 @@ var version_edits = __webpack_require__(13950);
 
 
 
-function checkEdit({ fleet, inventory }, base, changed) {
+
+function checkEdit(head, base, changed) {
+    const { fleet, inventory } = head;
     const baseInventory = base?.inventory ?? null;
     if (base === null || baseInventory === null || inventory === null)
         return fleet;
@@ -49592,6 +49555,11 @@ function checkEdit({ fleet, inventory }, base, changed) {
         });
         const removed = (0,host_pairs/* removedHosts */.q5)(before, pairs).filter(({ name }) => !members.has(name));
         const edit = { before, after, baseInventory, inventory, kept, removed };
+        const lostSwitch = findLostSwitch(edit, head.paths);
+        if (lostSwitch !== null) {
+            const causes = after.warnings.filter(({ code }) => code === 'unread-variables' || code === 'encrypted-file');
+            return { ...after, isEnabled: null, valid: false, problems: [lostSwitch], warnings: causes };
+        }
         const pin = checkPin(edit, members);
         const problems = [...removalProblems(edit), ...pin.problems];
         if (problems.length > 0)
@@ -49636,12 +49604,28 @@ function sshAddresses({ after, kept, inventory }) {
     });
 }
 
-// EXTERNAL MODULE: ./lib/core/fleet/diff/hidden-variables.js
-var hidden_variables = __webpack_require__(56100);
+// EXTERNAL MODULE: ./lib/core/messages/problem.js
+var problem = __webpack_require__(64887);
+;// CONCATENATED MODULE: ./lib/core/fleet/diff/hidden-variables.js
+
+
+function withHiddenFileWarnings(fleet, base, head) {
+    const hiddenBefore = new Set((0,variables_files/* findHiddenFiles */.Lp)(base).map(({ file }) => file));
+    const warnings = (0,variables_files/* findHiddenFiles */.Lp)(head)
+        .filter(({ file }) => !hiddenBefore.has(file))
+        .map((hidden) => (0,problem/* warnAboutFile */._4)(hidden.file, { code: 'unread-variables', message: describeHidden(hidden) }));
+    if (warnings.length === 0)
+        return fleet;
+    const clusters = fleet.clusters.map((each) => ({ ...each, warnings: [...warnings, ...each.warnings] }));
+    return { ...fleet, clusters };
+}
+function describeHidden({ file, hiddenBy }) {
+    const fix = hiddenBy.endsWith('/') ? 'Move the file into that directory' : 'Merge the two files';
+    return `${file} is not read, by Ansible or fleet-role, because ${hiddenBy} hides it. ${fix}.`;
+}
+
 // EXTERNAL MODULE: ./lib/core/inventory/paths.js
 var inventory_paths = __webpack_require__(99600);
-// EXTERNAL MODULE: ./lib/core/inventory/variables-files.js
-var variables_files = __webpack_require__(8763);
 // EXTERNAL MODULE: ./lib/core/fleet/inventory-search/candidates.js + 2 modules
 var candidates = __webpack_require__(82028);
 // EXTERNAL MODULE: ./lib/core/inventory/commit-reader.js
@@ -49815,6 +49799,7 @@ function differsForApply(before, after) {
 
 
 
+
 async function withUnreadFileProblems(fleet, { base, head, inputs, isEdited }) {
     const path = head.fleet.inventory ?? base.fleet.inventory;
     const source = head.inventory === null && path !== null ? (0,inventory_paths/* inventoryAt */.oW)(head.files.entries, path) : null;
@@ -49860,7 +49845,9 @@ function describeSuspect(suspect, head, inputs) {
     const gone = isHost
         ? `${item.host} is gone from the group ${item.name}`
         : `${item.name} is no longer set for ${item.host}`;
-    const wayOut = kind === 'text' ? 'delete it there too' : 'do that in a later commit, once the rest is applied';
+    let wayOut = kind === 'text' ? 'delete it there too' : 'do that in a later commit, once the rest is applied';
+    if (item.name === fleet_variables/* ENABLED */.ez)
+        wayOut = 'set it to false instead';
     const message = `${gone}, but may just have moved to ${file}, ${explain(suspect, head, inputs)} If you mean to delete it, ${wayOut}.`;
     const unread = isHost ? 'unread-inventory' : 'unread-variables';
     const place = { file: kind === 'absent' ? null : file, line: null };
@@ -50077,7 +50064,7 @@ async function checkAgainstBase(base, head, settings) {
     if (settings.serverGroups.length === 0)
         fleet = (0,continuity/* withContinuityProblems */.Xm)(fleet, before, isStillListed);
     fleet = (0,continuity/* withOrphanedVarsWarnings */.$N)(fleet, head.paths, isGroupInBase, isGroupInHead);
-    fleet = (0,hidden_variables/* withHiddenFileWarnings */.m)(fleet, base?.paths ?? head.paths, head.paths);
+    fleet = withHiddenFileWarnings(fleet, base?.paths ?? head.paths, head.paths);
     fleet = checkEdit({ ...head, fleet }, base, listEditedFiles(base, head));
     if (base === null)
         return fleet;
@@ -53063,8 +53050,8 @@ async function finish(run, formerAgents) {
 
 // EXTERNAL MODULE: ./lib/core/report/step-descriptions.js
 var step_descriptions = __webpack_require__(21688);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 19 modules
-var invocation_context = __webpack_require__(96128);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 21 modules
+var invocation_context = __webpack_require__(78856);
 ;// CONCATENATED MODULE: ./lib/engine/commands/confirmation/confirm-plans.js
 
 
@@ -53645,7 +53632,8 @@ async function assessNextApply(drift, history, clients) {
     const intent = { ...drift.intent, mode: 'apply' };
     const options = { ...clients, repository: history.repository, fleets, intent, usesLastAppliedBase: true };
     const apply = await (0,replacements/* findReplacements */.p)(await (0,assess/* assess */.no)(declared, options, drift.observed.hosts), clients);
-    return apply.input.desired.cluster.valid ? apply : null;
+    const [editProblem] = apply.input.desired.cluster.problems;
+    return editProblem === undefined ? apply : { ...apply, input: { ...declared, editProblem } };
 }
 
 // EXTERNAL MODULE: ./lib/adapters/kubernetes/lock/cluster-lock.js + 1 modules
@@ -55237,8 +55225,8 @@ var base_commit = __webpack_require__(51549);
 var origin = __webpack_require__(2328);
 // EXTERNAL MODULE: ./lib/engine/revisions/fleet-reader.js + 2 modules
 var fleet_reader = __webpack_require__(12410);
-// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 19 modules
-var invocation_context = __webpack_require__(96128);
+// EXTERNAL MODULE: ./lib/engine/commands/invocation/context.js + 21 modules
+var invocation_context = __webpack_require__(78856);
 // EXTERNAL MODULE: ./lib/adapters/github/earlier-runs.js
 var earlier_runs = __webpack_require__(86317);
 // EXTERNAL MODULE: ./lib/adapters/github/state-record.js
@@ -55774,7 +55762,7 @@ class Progress {
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
 /* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77921);
-/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96128);
+/* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78856);
 
 
 
@@ -58358,7 +58346,148 @@ function checkSnapshotAge(facts, { snapshot }, evidence) {
     return [(0,fault/* warning */.$e)('no-recent-snapshot', [], message, (0,host_commands/* saveSnapshot */.Os)(server, apiPort))];
 }
 
+// EXTERNAL MODULE: ./lib/core/fleet/fleet.js
+var fleet = __webpack_require__(50264);
+// EXTERNAL MODULE: ./lib/core/state/observed/clocks.js
+var clocks = __webpack_require__(47935);
+;// CONCATENATED MODULE: ./lib/core/status/readings.js
+
+
+
+
+
+
+
+function readClusterValues(facts, evidence, enabled) {
+    const { members } = facts;
+    const { datastore, expected } = (0,etcd_voters/* estimateMembership */.B7)(facts);
+    const servers = expected.filter((host) => !(0,etcd_voters/* isForeign */.jq)(facts, host));
+    const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
+    const quorum = hasQuorum(facts, evidence);
+    const hasTrustedList = members.voters.length > 0 && members.untrustedReason === null;
+    const voters = hasTrustedList ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
+    const sizes = probes.flatMap(({ bytes }) => bytes ?? []);
+    const quotas = servers.flatMap(({ name }) => (0,status_evidence/* metricsOf */.Ps)(evidence, name)?.quotaBytes ?? []);
+    return {
+        enabled,
+        datastore,
+        quorum,
+        voters,
+        faultTolerance: quorum === false || datastore === 'sqlite' ? 0 : computeFaultTolerance(voters, servers),
+        databaseBytes: sizes.length === 0 ? null : Math.max(...sizes),
+        quotaBytes: quotas.length === 0 ? null : Math.min(...quotas),
+        alarms: readAlarms(probes, datastore),
+        snapshot: readNewestSnapshot(servers, evidence),
+        lastApplied: readLastApplied(facts),
+        lock: readLock(facts, evidence),
+    };
+}
+function computeFaultTolerance(voters, servers) {
+    if (voters === null || servers.some((host) => host.unknownReadiness !== null))
+        return null;
+    return Math.max(0, voters.healthy - (0,etcd_members/* quorumOf */.N)(voters.total));
+}
+function readAlarms(probes, datastore) {
+    const health = probes.map((probe) => (0,known/* valueOr */.dd)(probe.health, null));
+    const alarms = ['CORRUPT', 'NOSPACE'].filter((alarm) => health.includes(alarm));
+    const isKnown = alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite';
+    return isKnown ? alarms : null;
+}
+function readNewestSnapshot(servers, evidence) {
+    const newest = (0,status_evidence/* newestSnapshot */.pZ)(evidence, servers);
+    if (newest === null) {
+        const areAllListed = servers.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
+        return { state: areAllListed && servers.length > 0 ? 'none' : 'unknown' };
+    }
+    const { host, path, createdAt } = newest;
+    const ageSeconds = Math.max(0, Math.floor((evidence.now - createdAt) / 1000));
+    return { state: 'found', host, path, createdAt: new Date(createdAt).toISOString(), ageSeconds };
+}
+function readLastApplied({ members, state }) {
+    const { record, isRecordKnown } = members;
+    const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
+    if (record !== null)
+        return { state: 'found', commit: record.commit, repository: record.repository, relation };
+    return { state: isRecordKnown ? 'none' : 'unknown' };
+}
+function readLock(facts, { lock, now }) {
+    if (lock.kind === 'unknown')
+        return { state: 'unknown' };
+    const { holder, isSwap, expiresAt } = lock.value;
+    if (holder === null)
+        return { state: 'free' };
+    const earliestNow = now - Math.max(0, (0,clocks/* compareClocks */.P)(facts).runnerError);
+    return { state: expiresAt < earliestNow && !isSwap ? 'expired' : 'held', holder };
+}
+function readHostStatus(facts, evidence, host) {
+    const { name, node, runningRole } = host;
+    const service = findRelevantService(host);
+    return {
+        name,
+        node: host.host.nodeName,
+        declaredRole: host.host.role,
+        runningRole,
+        service: host.observation?.kind === 'unreachable' ? 'unreachable' : (service?.state ?? 'unknown'),
+        ready: readReadiness(facts, host, service),
+        cordoned: node?.unschedulable ?? null,
+        ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
+        etcd: readEtcdState(facts, evidence, host),
+        k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
+        guards: readGuards(facts, host, service),
+    };
+}
+function findRelevantService(host) {
+    const declaredRole = host.host.role;
+    const installedRole = [declaredRole, ...fleet/* ROLES */.gg].find((role) => host.service(role)?.state !== 'absent');
+    return host.service(host.runningRole ?? installedRole ?? declaredRole);
+}
+function readReadiness({ members }, host, service) {
+    const isStopped = service !== null && host.runningRole === null;
+    if (isStopped)
+        return false;
+    if (host.node !== null)
+        return host.node.ready;
+    const isKnownToLackNode = members.nodes !== null && host.host.nodeName !== null;
+    return isKnownToLackNode ? false : null;
+}
+function readGuards(facts, host, service) {
+    if (service === null)
+        return 'unknown';
+    const hasFiles = host.hasRoleFile && !host.current?.roleVolume?.hasStrandedFiles && !lacksJoinUrl(facts, host);
+    if (service.guarded && hasFiles)
+        return 'active';
+    return host.current?.hasGuards ? 'inactive' : 'none';
+}
+function lacksJoinUrl(facts, host) {
+    const hasPeers = facts.members.all.length > 1 || (0,etcd_voters/* estimateMembership */.B7)(facts).expected.some((other) => other !== host);
+    return hasPeers && host.current?.roleFile === 'server' && host.current.joinUrl === '';
+}
+function readEtcdState(facts, evidence, host) {
+    const { member, current } = host;
+    const metrics = (0,status_evidence/* metricsOf */.Ps)(evidence, host.name);
+    if ((0,etcd_voters/* isForeign */.jq)(facts, host))
+        return 'foreign';
+    if (current !== null && (0,known/* valueOr */.dd)(current.tombstone, false))
+        return 'removed';
+    if (metrics?.hasLeader === false)
+        return 'no-leader';
+    if (member !== 'voter' && member !== 'unknown')
+        return member;
+    if (metrics?.isLeader)
+        return 'leader';
+    if (host.isHealthyVoter)
+        return 'voter';
+    if (!(0,etcd_voters/* isObserved */.XJ)(host))
+        return 'unknown';
+    if (host.hasEtcdDatastore && !host.isUp('server'))
+        return 'stopped';
+    if (member === 'voter')
+        return host.unknownReadiness === null ? 'unhealthy' : 'unknown';
+    return host.hasEtcdDatastore ? 'unknown' : 'none';
+}
+
 ;// CONCATENATED MODULE: ./lib/core/status/cluster-problems.js
+
 
 
 
@@ -58443,7 +58572,7 @@ function checkAdoption(facts, { enabled, lastApplied }) {
     const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
     const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
     if (isAdoptionRecorded)
-        return [...checkRoleVolumes(facts), ...guardWarnings];
+        return [...checkRoleVolumes(facts), ...checkJoinUrls(facts), ...guardWarnings];
     if (awaitsRollout)
         return guardWarnings;
     const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)('No apply is on record.', 'To adopt the cluster, run:', operations_remedy/* APPLY */.pJ));
@@ -58467,6 +58596,15 @@ function checkRoleVolumes({ hosts }) {
         return [];
     const cause = `The volume that k3s reads on ${(0,lists/* listOf */.c3)(affected)} lacks some of fleet-role's files, as after an update of the collection.`;
     const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)(cause, 'To restore them, run:', operations_remedy/* APPLY */.pJ));
+    return [{ code: 'guards-not-in-force', severity: 'warning', hosts: (0,lists/* namesOf */.eZ)(affected), advice }];
+}
+function checkJoinUrls(facts) {
+    if (facts.members.recoveries.isUnfinished)
+        return [];
+    const affected = facts.hosts.filter((host) => lacksJoinUrl(facts, host) && facts.joinUrls.desiredFor(host) !== '');
+    if (affected.length === 0)
+        return [];
+    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)(`The guards on ${(0,lists/* listOf */.c3)(affected)} have no join URL.`, 'To restore it, run:', operations_remedy/* APPLY */.pJ));
     return [{ code: 'guards-not-in-force', severity: 'warning', hosts: (0,lists/* namesOf */.eZ)(affected), advice }];
 }
 function checkInactiveGuards(facts) {
@@ -58740,141 +58878,6 @@ function buildDnsError(causeAndFix, command) {
 
 // EXTERNAL MODULE: ./lib/core/status/purge-keys/leftover-keys.js
 var leftover_keys = __webpack_require__(78847);
-// EXTERNAL MODULE: ./lib/core/fleet/fleet.js
-var fleet = __webpack_require__(50264);
-// EXTERNAL MODULE: ./lib/core/state/observed/clocks.js
-var clocks = __webpack_require__(47935);
-;// CONCATENATED MODULE: ./lib/core/status/readings.js
-
-
-
-
-
-
-
-function readClusterValues(facts, evidence, enabled) {
-    const { members } = facts;
-    const { datastore, expected } = (0,etcd_voters/* estimateMembership */.B7)(facts);
-    const servers = expected.filter((host) => !(0,etcd_voters/* isForeign */.jq)(facts, host));
-    const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
-    const quorum = hasQuorum(facts, evidence);
-    const hasTrustedList = members.voters.length > 0 && members.untrustedReason === null;
-    const voters = hasTrustedList ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
-    const sizes = probes.flatMap(({ bytes }) => bytes ?? []);
-    const quotas = servers.flatMap(({ name }) => (0,status_evidence/* metricsOf */.Ps)(evidence, name)?.quotaBytes ?? []);
-    return {
-        enabled,
-        datastore,
-        quorum,
-        voters,
-        faultTolerance: quorum === false || datastore === 'sqlite' ? 0 : computeFaultTolerance(voters, servers),
-        databaseBytes: sizes.length === 0 ? null : Math.max(...sizes),
-        quotaBytes: quotas.length === 0 ? null : Math.min(...quotas),
-        alarms: readAlarms(probes, datastore),
-        snapshot: readNewestSnapshot(servers, evidence),
-        lastApplied: readLastApplied(facts),
-        lock: readLock(facts, evidence),
-    };
-}
-function computeFaultTolerance(voters, servers) {
-    if (voters === null || servers.some((host) => host.unknownReadiness !== null))
-        return null;
-    return Math.max(0, voters.healthy - (0,etcd_members/* quorumOf */.N)(voters.total));
-}
-function readAlarms(probes, datastore) {
-    const health = probes.map((probe) => (0,known/* valueOr */.dd)(probe.health, null));
-    const alarms = ['CORRUPT', 'NOSPACE'].filter((alarm) => health.includes(alarm));
-    const isKnown = alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite';
-    return isKnown ? alarms : null;
-}
-function readNewestSnapshot(servers, evidence) {
-    const newest = (0,status_evidence/* newestSnapshot */.pZ)(evidence, servers);
-    if (newest === null) {
-        const areAllListed = servers.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
-        return { state: areAllListed && servers.length > 0 ? 'none' : 'unknown' };
-    }
-    const { host, path, createdAt } = newest;
-    const ageSeconds = Math.max(0, Math.floor((evidence.now - createdAt) / 1000));
-    return { state: 'found', host, path, createdAt: new Date(createdAt).toISOString(), ageSeconds };
-}
-function readLastApplied({ members, state }) {
-    const { record, isRecordKnown } = members;
-    const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
-    if (record !== null)
-        return { state: 'found', commit: record.commit, repository: record.repository, relation };
-    return { state: isRecordKnown ? 'none' : 'unknown' };
-}
-function readLock(facts, { lock, now }) {
-    if (lock.kind === 'unknown')
-        return { state: 'unknown' };
-    const { holder, isSwap, expiresAt } = lock.value;
-    if (holder === null)
-        return { state: 'free' };
-    const earliestNow = now - Math.max(0, (0,clocks/* compareClocks */.P)(facts).runnerError);
-    return { state: expiresAt < earliestNow && !isSwap ? 'expired' : 'held', holder };
-}
-function readHostStatus(facts, evidence, host) {
-    const { name, node, runningRole } = host;
-    const service = findRelevantService(host);
-    return {
-        name,
-        node: host.host.nodeName,
-        declaredRole: host.host.role,
-        runningRole,
-        service: host.observation?.kind === 'unreachable' ? 'unreachable' : (service?.state ?? 'unknown'),
-        ready: readReadiness(facts, host, service),
-        cordoned: node?.unschedulable ?? null,
-        ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
-        etcd: readEtcdState(facts, evidence, host),
-        k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
-        guards: readGuards(host, service),
-    };
-}
-function findRelevantService(host) {
-    const declaredRole = host.host.role;
-    const installedRole = [declaredRole, ...fleet/* ROLES */.gg].find((role) => host.service(role)?.state !== 'absent');
-    return host.service(host.runningRole ?? installedRole ?? declaredRole);
-}
-function readReadiness({ members }, host, service) {
-    const isStopped = service !== null && host.runningRole === null;
-    if (isStopped)
-        return false;
-    if (host.node !== null)
-        return host.node.ready;
-    const isKnownToLackNode = members.nodes !== null && host.host.nodeName !== null;
-    return isKnownToLackNode ? false : null;
-}
-function readGuards({ current }, service) {
-    if (service === null)
-        return 'unknown';
-    if (service.guarded && current?.roleFile !== null && !current?.roleVolume?.hasStrandedFiles)
-        return 'active';
-    return current?.hasGuards ? 'inactive' : 'none';
-}
-function readEtcdState(facts, evidence, host) {
-    const { member, current } = host;
-    const metrics = (0,status_evidence/* metricsOf */.Ps)(evidence, host.name);
-    if ((0,etcd_voters/* isForeign */.jq)(facts, host))
-        return 'foreign';
-    if (current !== null && (0,known/* valueOr */.dd)(current.tombstone, false))
-        return 'removed';
-    if (metrics?.hasLeader === false)
-        return 'no-leader';
-    if (member !== 'voter' && member !== 'unknown')
-        return member;
-    if (metrics?.isLeader)
-        return 'leader';
-    if (host.isHealthyVoter)
-        return 'voter';
-    if (!(0,etcd_voters/* isObserved */.XJ)(host))
-        return 'unknown';
-    if (host.hasEtcdDatastore && !host.isUp('server'))
-        return 'stopped';
-    if (member === 'voter')
-        return host.unknownReadiness === null ? 'unhealthy' : 'unknown';
-    return host.hasEtcdDatastore ? 'unknown' : 'none';
-}
-
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unknown-state.js
 var unknown_state = __webpack_require__(66482);
 ;// CONCATENATED MODULE: ./lib/core/status/situation.js

@@ -49058,27 +49058,41 @@ var variables_files = __webpack_require__(8763);
 ;// CONCATENATED MODULE: ./lib/core/fleet/diff/lost-switch.js
 
 
+const CONTROLLER = `${fleet_variables/* PREFIX */.H3}role_controller`;
 function findLostSwitch(edit, paths) {
     const { before, after, baseInventory, inventory } = edit;
-    const [old, host] = [before.hosts[0], after.hosts[0]];
-    if (before.isEnabled !== true || old === undefined || host === undefined)
+    if (before.isEnabled !== true)
         return null;
-    const isBlank = (value) => (value ?? '') === '';
-    const name = isBlank(baseInventory.valuesOf(old.name, fleet_variables/* ENABLED */.ez)[0]?.written) ? `${fleet_variables/* PREFIX */.H3}role_controller` : fleet_variables/* ENABLED */.ez;
-    const [was, ...overridden] = baseInventory.valuesOf(old.name, name);
-    const [now] = inventory.valuesOf(host.name, name);
-    const isOldFalse = overridden.some(({ source, written }) => source === now?.source && written === now.written);
-    if (was === undefined || !(isBlank(now?.written) || (isOldFalse && !after.isEnabled)))
-        return null;
-    const isFileRead = [...inventory.paths, ...(0,variables_files/* variablesFiles */.f3)(paths).values()].flat().includes(was.file ?? '');
-    if (name !== fleet_variables/* ENABLED */.ez && (after.isEnabled || isFileRead))
-        return null;
-    const cause = isFileRead
-        ? `This file no longer sets ${name}`
-        : `This file is gone or no longer read, and had ${name}`;
-    const message = `${cause}. Restore it. To turn fleet-role off and remove the guards, set the variable to false instead.`;
-    return { code: 'bad-value', message, file: was.file, line: null, hosts: [] };
+    const [own] = baseInventory.valuesOf(before.hosts[0]?.name ?? '', fleet_variables/* ENABLED */.ez);
+    let lost;
+    if (isSet(own)) {
+        const [now] = inventory.valuesOf(after.hosts[0]?.name ?? '', fleet_variables/* ENABLED */.ez);
+        const inTemplate = after.isEnabled ? [] : (String(now?.written).match(/\w+/g) ?? []);
+        [lost] = [fleet_variables/* ENABLED */.ez, ...inTemplate].flatMap((name) => findLost(edit, name) ?? []);
+    }
+    else if (!after.isEnabled) {
+        lost = findLost(edit, CONTROLLER);
+        if ([...inventory.paths, ...(0,variables_files/* variablesFiles */.f3)(paths).values()].flat().includes(lost?.file ?? ''))
+            return null;
+    }
+    return lost === undefined ? null : describeLoss(edit, lost);
 }
+function describeLoss({ after }, { name, file }) {
+    const wayOut = `To turn fleet-role off and remove the guards, set ${name} to false instead.`;
+    const unread = after.warnings.find((each) => each.code === 'unread-variables' && each.file === file);
+    const place = { file, line: null, hosts: [] };
+    if (unread !== undefined)
+        return { code: 'unread-variables', message: `${unread.message} ${wayOut}`, namesFile: true, ...place };
+    const message = `${after.name} no longer gets ${name} from this file. Restore it. ${wayOut}`;
+    return { code: 'bad-value', message, ...place };
+}
+function findLost({ before, after, baseInventory, inventory }, name) {
+    const [was, ...overridden] = baseInventory.valuesOf(before.hosts[0]?.name ?? '', name);
+    const [now] = inventory.valuesOf(after.hosts[0]?.name ?? '', name);
+    const wasThere = overridden.some(({ source, written }) => source === now?.source && written === now.written);
+    return !isSet(now) || (wasThere && !after.isEnabled) ? was : undefined;
+}
+const isSet = (variable) => (variable?.written ?? '') !== '';
 
 // EXTERNAL MODULE: external "node:util"
 var external_node_util_ = __webpack_require__(57975);
@@ -49556,10 +49570,8 @@ function checkEdit(head, base, changed) {
         const removed = (0,host_pairs/* removedHosts */.q5)(before, pairs).filter(({ name }) => !members.has(name));
         const edit = { before, after, baseInventory, inventory, kept, removed };
         const lostSwitch = findLostSwitch(edit, head.paths);
-        if (lostSwitch !== null) {
-            const causes = after.warnings.filter(({ code }) => code === 'unread-variables' || code === 'encrypted-file');
-            return { ...after, isEnabled: null, valid: false, problems: [lostSwitch], warnings: causes };
-        }
+        if (lostSwitch !== null)
+            return { ...after, isEnabled: null, valid: false, problems: [lostSwitch], warnings: [] };
         const pin = checkPin(edit, members);
         const problems = [...removalProblems(edit), ...pin.problems];
         if (problems.length > 0)
@@ -50003,6 +50015,11 @@ async function readFleets(repository, commits, settings, mask, sops, audience = 
     return {
         head: await checkAgainstBase(atBase, atHead, settings),
         headSince: async (earlier) => checkAgainstBase(await reader.readEarlierCommit(earlier), atHead, settings),
+        isRejectedSince: async (applied, later, cluster) => {
+            const [from, to] = [await reader.readEarlierCommit(applied), await reader.readEarlierCommit(later)];
+            const { clusters } = await checkAgainstBase(from, to, settings);
+            return clusters.some(({ name, valid }) => name === cluster && !valid);
+        },
         findUnreadFileAt: async (earlier, cluster) => findUnreadFileOfBase(cluster, pair(await reader.readEarlierCommit(earlier), atHead, settings)),
         inventory: atHead.inventory,
         confidential: reader.confidential,
@@ -55401,7 +55418,7 @@ async function planFrom(context, commitOf, history = []) {
     const planned = [];
     for (const [index, declared] of context.inputs.entries()) {
         const commit = commitOf(history[index]);
-        const rebased = commit === null ? declared : await withValidBase(context, declared, commit);
+        const rebased = commit === null ? declared : await withValidBase(context, declared, commit, history[index]);
         const input = { ...(await withKnownBase(context, rebased)), recorded: history[index]?.recorded };
         planned.push({ input, plan: (0,apply_and_upgrade/* planApplyAndUpgrade */.L)(input, context.intent) });
     }
@@ -55410,12 +55427,14 @@ async function planFrom(context, commitOf, history = []) {
 function plansOf(planned) {
     return planned.map(({ plan }) => plan);
 }
-async function withValidBase(context, input, commit) {
+async function withValidBase(context, input, commit, last) {
     const { fleets } = context;
     const { cluster } = input.desired;
     if (!cluster.readable || (!cluster.valid && fleets.sameInventory))
         return input;
-    const start = await findLastValid(context, cluster, commit);
+    let start = await findLastValid(context, cluster, commit);
+    if (last?.isBehind && last.applied && (await fleets.isRejectedSince(last.applied, start, cluster.name)))
+        start = last.applied;
     return start === fleets.base.commit ? input : (0,base_commit/* readEditSince */.Fg)(start, input, fleets, { preview: true });
 }
 async function withKnownBase({ fleets }, input) {

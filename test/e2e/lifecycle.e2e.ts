@@ -601,10 +601,10 @@ if (tool === 'k3s-ansible') {
 
 if (tool === 'collection-mac') {
   stage("the manual's clean-up leaves nothing of the project on a Mac that runs the role actuator", async () => {
-    const machine = fleet.machine('mini-4');
+    const machine = fleet.machine('mini-3');
     expect(await runningServices(machine)).toContain('role-actuator');
     const cleanUp = blocks('sh', read('docs/reference/hosts.md')).find((block) => block.includes('compose --project'));
-    await inMacTerminal(fleet, 'mini-4', cleanUp);
+    await inMacTerminal(fleet, 'mini-3', cleanUp);
     const left = `docker ps --all --quiet; docker volume ls --quiet; ls -d ${DIRECTORY} 2>/dev/null || :`;
     expect(await machine.run(left)).toBe('');
   });

@@ -24,7 +24,7 @@ const WAITING: Readonly<Record<string, number>> = {
 /** These keep the CPU busy, mostly by starting Docker, Ansible or the bundle. */
 const CPU_BOUND: Readonly<Record<string, number>> = {
   'collection-mixed': 1377,
-  'lifecycle collection-mac': 880,
+  'lifecycle collection-mac': 1030,
   'collection-update': 700,
   'mac-faults': 410,
   compose: 356,

@@ -28,6 +28,8 @@ export interface Fleets extends Pick<Commits, 'newerCommits'> {
   readonly head: Fleet;
   /** The head with the findings of the edit since a commit that `at` can read, instead of since the base. */
   readonly headSince: (commit: string) => Promise<Fleet>;
+  /** Whether an apply of `commit` would reject its edit of a cluster since the `applied` one. */
+  readonly isRejectedSince: (applied: string, commit: string, cluster: string) => Promise<boolean>;
   readonly base: Base;
   /** A file that could not be read in that commit, and from which the head may have a variable or a host of the cluster. */
   readonly findUnreadFileAt: (commit: string, cluster: Cluster) => Promise<string | undefined>;
@@ -95,6 +97,11 @@ export async function readFleets(
   return {
     head: await checkAgainstBase(atBase, atHead, settings),
     headSince: async (earlier) => checkAgainstBase(await reader.readEarlierCommit(earlier), atHead, settings),
+    isRejectedSince: async (applied, later, cluster) => {
+      const [from, to] = [await reader.readEarlierCommit(applied), await reader.readEarlierCommit(later)];
+      const { clusters } = await checkAgainstBase(from, to, settings);
+      return clusters.some(({ name, valid }) => name === cluster && !valid);
+    },
     findUnreadFileAt: async (earlier, cluster) =>
       findUnreadFileOfBase(cluster, pair(await reader.readEarlierCommit(earlier), atHead, settings)),
     inventory: atHead.inventory,

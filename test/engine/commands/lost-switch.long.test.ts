@@ -5,7 +5,7 @@ import { isGreen, textOf, type UpgradingOwner, upgradingOwner } from './upgradin
 
 vi.setConfig({ testTimeout: 300_000 });
 
-const ADVICE = /fleet_role_enabled\.\s+Restore it\..* to false/;
+const ADVICE = /fleet_role_enabled from this file\.\s+Restore it\..* to false/;
 
 const listGuarded = ({ session }: UpgradingOwner) =>
   Object.entries(session.state.machines).flatMap(([name, { roleFile }]) => (roleFile === null ? [] : name));
@@ -32,6 +32,7 @@ test.each([true, false])('the guards stay until the variable is restored (Macs: 
 
   const restored = await owner.merge(() => owner.session.shell('mkdir -p group_vars; mv ../all.yml group_vars/'));
   expect([restored.plan, restored.apply, await owner.on.nightly()].map(isGreen)).toEqual([true, true, true]);
+  expect(textOf(restored.plan)).not.toMatch(/takes back|Start managing/);
   expect(owner.session.state.machines).toEqual(machines);
   expect(listGuarded(owner)).toHaveLength(5);
 });
@@ -42,7 +43,8 @@ test('the advised false removes the guards, and can be deleted afterwards', asyn
   const off = await owner.merge(() =>
     owner.session.shell(`mkdir -p group_vars; echo 'fleet_role_enabled: false' >${path}`),
   );
-  expect(off.plan.check.title).toContain('Stop managing');
+  expect(off.plan.check.title).toMatch(/^Stop managing/);
+  expect(textOf(off.plan)).not.toContain('(mode: apply)');
   expect(listGuarded(owner)).toEqual([]);
   const deleted = await owner.merge(() => owner.session.shell(`rm ${path}`));
   expect([off.plan, off.apply, deleted.plan, deleted.apply].map(isGreen)).toEqual([true, true, true, true]);

@@ -38,11 +38,8 @@ export function checkEdit(head: ReadFleet, base: ReadFleet | null, changed: read
     const removed = removedHosts(before, pairs).filter(({ name }) => !members.has(name));
     const edit: Edit = { before, after, baseInventory, inventory, kept, removed };
     const lostSwitch = findLostSwitch(edit, head.paths);
-    if (lostSwitch !== null) {
-      const causes = after.warnings.filter(({ code }) => code === 'unread-variables' || code === 'encrypted-file');
-      // The errors of a disabled cluster do not fail every run, so this one must not pass for disabled.
-      return { ...after, isEnabled: null, valid: false, problems: [lostSwitch], warnings: causes };
-    }
+    // The errors of a disabled cluster do not fail every run, so this one must not pass for disabled.
+    if (lostSwitch !== null) return { ...after, isEnabled: null, valid: false, problems: [lostSwitch], warnings: [] };
     const pin = checkPin(edit, members);
     const problems = [...removalProblems(edit), ...pin.problems];
     if (problems.length > 0) return { ...after, valid: false, problems, warnings: [] };

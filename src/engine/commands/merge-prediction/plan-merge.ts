@@ -71,7 +71,7 @@ async function planFrom(
   const planned: Planned[] = [];
   for (const [index, declared] of context.inputs.entries()) {
     const commit = commitOf(history[index]);
-    const rebased = commit === null ? declared : await withValidBase(context, declared, commit);
+    const rebased = commit === null ? declared : await withValidBase(context, declared, commit, history[index]);
     const input = { ...(await withKnownBase(context, rebased)), recorded: history[index]?.recorded };
     planned.push({ input, plan: planApplyAndUpgrade(input, context.intent) });
   }
@@ -82,12 +82,20 @@ function plansOf(planned: readonly Planned[]): readonly ClusterPlan[] {
   return planned.map(({ plan }) => plan);
 }
 
-async function withValidBase(context: CommandContext, input: PlanInput, commit: string): Promise<PlanInput> {
+async function withValidBase(
+  context: CommandContext,
+  input: PlanInput,
+  commit: string,
+  last?: LastApplies,
+): Promise<PlanInput> {
   const { fleets } = context;
   const { cluster } = input.desired;
   // An inventory error that the edit leaves alone is reported whatever the base is.
   if (!cluster.readable || (!cluster.valid && fleets.sameInventory)) return input;
-  const start = await findLastValid(context, cluster, commit);
+  let start = await findLastValid(context, cluster, commit);
+  // A commit that has lost `fleet_role_enabled` is valid by itself, but no apply has accepted it.
+  if (last?.isBehind && last.applied && (await fleets.isRejectedSince(last.applied, start, cluster.name)))
+    start = last.applied;
   return start === fleets.base.commit ? input : readEditSince(start, input, fleets, { preview: true });
 }
 

@@ -9,20 +9,18 @@ const ON = 'fleet_role_enabled: true\n';
 const OTHER = 'timezone: UTC\n';
 
 test.each([
-  ['all.yml', ON, 'all/time.yml', OTHER, 'refused'],
-  ['all.yml', ON, 'all/.gitkeep', '', 'refused'],
-  ['all.yaml', ON, 'all.yml', OTHER, 'refused'],
-  ['all.yml', 'github_runner_cluster_role_controller: true\n', 'all/time.yml', OTHER, 'refused'],
-  ['all.yml', ON, 'all/main.yml', 'fleet_role_enabled: false\n', 'accepted'],
-  ['all.yml', OTHER, 'all/main.yml', ON, 'accepted'],
-  ['nas.yml', ON, 'nas/time.yml', OTHER, 'accepted'],
-])('%s with %j, hidden by %s with %j, is named and %s', async (file, text, added, addedText, verdict) => {
+  ['all.yml', ON, 'all/time.yml', OTHER, 'problems'],
+  ['all.yml', ON, 'all/.gitkeep', '', 'problems'],
+  ['all.yaml', ON, 'all.yml', OTHER, 'problems'],
+  ['all.yml', 'github_runner_cluster_role_controller: true\n', 'all/time.yml', OTHER, 'problems'],
+  ['all.yml', ON, 'all/main.yml', 'fleet_role_enabled: false\n', 'warnings'],
+  ['all.yml', OTHER, 'all/main.yml', ON, 'warnings'],
+  ['nas.yml', ON, 'nas/time.yml', OTHER, 'warnings'],
+])('%s with %j, hidden by %s with %j, is among the %s', async (file, text, added, addedText, list) => {
   const base = { hosts: `${HOSTS}[nas]\nstore\n`, [`group_vars/${file}`]: text };
   const [cluster] = (await withEdit({ base, head: { [`group_vars/${added}`]: addedText } }, runHere)).json.clusters;
-  expect(cluster.valid ? 'accepted' : 'refused').toBe(verdict);
-  expect(cluster.warnings).toContainEqual(
-    expect.objectContaining({ code: 'unread-variables', file: `group_vars/${file}` }),
-  );
+  const mentions = (name) => cluster[name].some(({ code }) => code === 'unread-variables');
+  expect(['problems', 'warnings'].filter(mentions)).toEqual([list]);
 });
 
 test('a hidden file that is encrypted needs no password', async () => {

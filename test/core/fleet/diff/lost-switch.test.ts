@@ -4,6 +4,7 @@ import { ini, planEdit } from '../plan-edit.js';
 const [ALL, GROUP] = ['group_vars/all/enabled.yml', 'group_vars/k3s_cluster.yml'];
 const [ON, OFF] = [true, false].map((value) => `fleet_role_enabled: ${value}\n`);
 const [CONTROLLER, NO_CONTROLLER] = [true, false].map((value) => `github_runner_cluster_role_controller: ${value}\n`);
+const TEMPLATE = 'fleet_role_enabled: "{{ managed | default(false) }}"\n';
 const HOSTS = ini('[server] a b c [agent] d [k3s_cluster:children] server agent');
 
 const plan = (base: object, edit: object) => planEdit({ ...HOSTS, ...base }, { ...HOSTS, ...base, ...edit });
@@ -13,6 +14,7 @@ test.each([
   ['its file is deleted', { [ALL]: ON }, { [ALL]: null }],
   ['its value is deleted', { [ALL]: ON }, { [ALL]: 'fleet_role_enabled:\n' }],
   ['only an earlier false remains', { [ALL]: OFF, [GROUP]: ON }, { [GROUP]: null }],
+  ['its template loses a variable', { [ALL]: TEMPLATE, [GROUP]: 'managed: true\n' }, { [GROUP]: null }],
   // A later edit of the controller's switch would otherwise turn fleet-role off.
   ['the role controller stays on', { [ALL]: ON + CONTROLLER }, { [ALL]: CONTROLLER }],
   ["the file with the controller's switch is deleted", { [ALL]: CONTROLLER }, { [ALL]: null }],
@@ -23,10 +25,25 @@ test.each([
   expect(listSteps()).toEqual([]);
 });
 
+test('a new directory for a Vault file is named as what hides the switch', async () => {
+  const { error } = await plan(
+    { [ALL]: '', [GROUP]: ON },
+    { 'group_vars/k3s_cluster/vault.yml': '$ANSIBLE_VAULT;1.1;AES256\n00\n' },
+  );
+  expect(error.message).toMatch(/k3s_cluster\/ hides it\. Move the file .* to false/);
+});
+
 test.each([
   ['false', { [ALL]: ON }, { [ALL]: OFF }, false],
   ['false in another file', { [ALL]: ON }, { [ALL]: null, [GROUP]: OFF }, false],
   ['false beside an earlier false', { [ALL]: OFF, [GROUP]: ON }, { [GROUP]: OFF }, false],
+  ['false for its template', { [ALL]: TEMPLATE, [GROUP]: 'managed: true\n' }, { [GROUP]: 'managed: false\n' }, false],
+  [
+    'false in place of a template',
+    { [ALL]: TEMPLATE, [GROUP]: 'managed: true\n' },
+    { [ALL]: OFF, [GROUP]: null },
+    false,
+  ],
   ['the deletion of a false', { [ALL]: OFF }, { [ALL]: null }, false],
   ["the controller's switch, which alone has enabled it", { [ALL]: CONTROLLER }, { [ALL]: NO_CONTROLLER }, false],
   ["the deletion of that switch's line", { [ALL]: CONTROLLER }, { [ALL]: 'timezone: UTC\n' }, false],

@@ -39,7 +39,7 @@ describe('a role that has moved', () => {
 
   test.each([
     ['inventory/host_vars', { link: '../shared' }, { 'shared/m3.yml': AGENT }],
-    ['playbooks/host_vars', { link: '../../outside' }, {}],
+    ['playbooks/host_vars', { link: '../../outside' }, { 'inventory/group_vars/all/on.yml': ENABLED }],
     ['inventory/host_vars/m3.sops.yml', sops(ROLE), {}],
     ['k3s/host_vars/m3.sops.yml', sops(ROLE), {}],
     ['vars/roles.yml', AGENT, {}],

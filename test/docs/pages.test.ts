@@ -86,7 +86,7 @@ test('docs/reference/status.md explains every value of the table that is not obv
     RUNNING: 'server agent stopped unreachable ?',
     READY: 'yes no ?',
     ETCD: 'leader voter learner unhealthy - ?',
-    GUARDS: 'active none ?',
+    GUARDS: 'none ?',
   };
   const covered = Object.entries(obvious).flatMap(([name, text]) => text.split(' ').map((each) => `${name} ${each}`));
   let column = '';

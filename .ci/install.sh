@@ -58,7 +58,8 @@ conda_prefix() {
   micromamba=$(command -v micromamba) || { say 'micromamba is not on the PATH: install it and run this again'; return 1; }
   say "conda-forge: $*"
   as_root rm -rf "$prefix"
-  as_root "$micromamba" create -q -y -p "$prefix" --override-channels -c conda-forge "$@" >&2
+  as_root "$micromamba" create -q -y -p "$prefix" --override-channels -c conda-forge "$@" >&2 ||
+    { say 'micromamba has failed: run it without -q to see why'; return 1; }
   printf '%s\n' "$*" | as_root tee "$prefix/versions" >/dev/null
 }
 

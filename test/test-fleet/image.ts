@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { tryCommand } from '../helpers/command.js';
@@ -41,7 +41,9 @@ async function build(): Promise<string> {
   ];
   const name = `fleet-role-host:${createHash('sha256').update(options.join('\0')).digest('hex').slice(0, 16)}`;
   if ((await tryCommand('docker', ['image', 'inspect', name])).code === 0) return name;
-  const words = [...options, 'bookworm', '-', ...(existsSync(SOURCES) ? [SOURCES] : [])];
+  // The machines run this machine's Docker, containerd and OpenSSL, which need the libraries of its own release.
+  const [, release] = /^VERSION_CODENAME=(\w+)/m.exec(readFileSync('/etc/os-release', 'utf8')) ?? [];
+  const words = [...options, release, '-', ...(existsSync(SOURCES) ? [SOURCES] : [])];
   // The lock keeps concurrent test files from building it twice.
   const script = `docker image inspect "$0" >&2 && echo success >&2 || mmdebstrap "$@" | docker import - "$0"`;
   const lock = join(tmpdir(), 'fleet-role-image.lock');

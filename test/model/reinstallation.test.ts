@@ -44,12 +44,13 @@ describe('a server that was fenced and reinstalled', () => {
 });
 
 describe('if the playbook would bootstrap a second cluster on a host without k3s, drift and status withhold it', () => {
-  async function expectNoInstallation(world: World, host: string) {
+  async function expectNoInstallation(world: World, host: string, kind = 'status') {
     expect(events.playbook(world.state, world.inventory, [host]).clusters).toHaveLength(2);
     const { notes, refusals } = await world.drift();
     const advice = [...notes, ...refusals, ...(await world.status()).problems];
     expect(advice.map(({ remedy }) => remedy?.actions[0])).not.toContainEqual({ kind: 'install', host });
-    expect(advice.find(({ code }) => code === 'not-provisioned')?.remedy).toEqual({ actions: [{ kind: 'status' }] });
+    expect(advice.find(({ code }) => code === 'not-provisioned')?.remedy).toEqual({ actions: [{ kind }] });
+    return notes;
   }
 
   test('after a rejected edit has made that host the first server', async () => {
@@ -60,7 +61,8 @@ describe('if the playbook would bootstrap a second cluster on a host without k3s
     // That apply has guarded n4, so only a new disk leaves it open.
     world.state = events.wipe(world.state, 'n4');
     await world.commit(withRoles(world.inventory, { n2: 'agent', n4: 'server' }));
-    await expectNoInstallation(world, 'n4');
+    const [cause] = await expectNoInstallation(world, 'n4', 'manual');
+    expect(cause.message).toContain('n4 is a new host and would be the first server');
   });
 
   test('on a branch that predates a move', async () => {

@@ -66,12 +66,19 @@ describe('after init', { timeout: 120_000 }, () => {
     await expectOneApply(session, minis(4, 1, 2, 3, 5));
   });
 
-  test('an agent that becomes the first server restarts again after the demotion', async () => {
+  test('an agent that becomes the first server restarts only once', async () => {
     const session = await initialised();
     declare(session, 'mini1', 'node_role: agent');
     declare(session, 'mini4', 'bootstrap: true');
-    expect(flat(await session.run('plan'))).toContain('k3s restarts twice on mini4.');
-    await expectOneApply(session, minis(4, 1, 2, 3, 4, 5));
+    expect(flat(await session.run('plan'))).not.toContain('twice');
+    await expectOneApply(session, minis(4, 1, 2, 3, 5));
+  });
+
+  test('a server that joins before the new first server restarts again for that URL', async () => {
+    const session = await initialised();
+    for (const name of ['mini1', 'mini2']) declare(session, name, 'node_role: agent');
+    declare(session, 'mini5', 'bootstrap: true');
+    expect(flat(await session.run('plan'))).toMatch(/k3s restarts twice on .*mini4/);
   });
 
   test('--rollout none leaves those restarts to the next apply, as a sleeping agent does its own', async () => {

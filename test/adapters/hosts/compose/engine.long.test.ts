@@ -272,7 +272,7 @@ test("root does not see the user's running Colima as stopped", () => {
 
 test.for([
   ['fleet-role.d', { type: 'bind', source: 'HOME/node/fleet-role.d' }, true, 'server'],
-  ['a volume', { type: 'volume', source: 'fleet-role' }, true, null],
+  ['a volume', { type: 'volume', source: 'fleet-role' }, true, 'unknown'],
   ['nothing', { type: 'volume', source: 'data', target: '/data' }, false, 'server'],
 ])('without an engine, Compose shows that the services mount %s', async ([, mount, hasGuards, roleFile], context) => {
   const mac = await createMac(context, { ps: fails(STOPPED), contexts: DEFAULT });

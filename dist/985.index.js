@@ -41839,6 +41839,7 @@ function releaseVirtualAddressScript(socket) {
 
 
 
+
 const STOP = 'docker stop -t 60';
 const CONTAINER_FUNCTIONS = (0,remote_script/* remoteScript */.m)('adapters/hosts/compose/containers.sh');
 const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
@@ -41893,7 +41894,7 @@ function prepareService(context, step) {
     const { host, observed, project } = context;
     if (project.definitions[step.role] === null)
         return refuse(`The Compose files define no service that runs k3s ${step.role}. Add one, then retry.`);
-    const joinUrl = (0,collection_settings/* urlForContainer */.uU)(host, step.role, step.joinUrl);
+    const joinUrl = areServicesMounted(project) ? (0,collection_settings/* urlForContainer */.uU)(host, step.role, step.joinUrl) : step.joinUrl;
     const settings = { ...step, joinUrl, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
     const edits = writeRoleFilesScript(project, { 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);
     const create = runsK3s(context, step.role) ? '' : createContainerScript(project, step.role);

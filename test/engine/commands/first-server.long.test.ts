@@ -30,6 +30,7 @@ async function expectNothingPending(operator: Operator) {
 test('a rejoin leaves it no restart to wait for', async () => {
   const operator = await adopted();
   operator.happen(loseDatastore, 'mini1');
+  expect(await operator.run('rejoin mini1 --dry-run')).not.toContain('restart-pending');
   expect(await operator.run('rejoin mini1')).not.toContain('restart-pending');
   await expectNothingPending(operator);
 });

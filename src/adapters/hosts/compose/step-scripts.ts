@@ -40,6 +40,7 @@ import {
   otherRole,
   type Project,
 } from './project.js';
+import { areServicesMounted } from './role-directory.js';
 import { writeRoleFilesScript } from './role-files.js';
 import { declaredNames, editsForServerSettings } from './server-settings.js';
 import { installImageScript, requireImageScript } from './upgrade-image.js';
@@ -135,7 +136,8 @@ function prepareService(context: WorkContext, step: PrepareStep): Work {
   const { host, observed, project } = context;
   if (project.definitions[step.role] === null)
     return refuse(`The Compose files define no service that runs k3s ${step.role}. Add one, then retry.`);
-  const joinUrl = urlForContainer(host, step.role, step.joinUrl);
+  // The first server joins through the file alone, provided that its new container will read the role directory.
+  const joinUrl = areServicesMounted(project) ? urlForContainer(host, step.role, step.joinUrl) : step.joinUrl;
   const settings = { ...step, joinUrl, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
   const edits =
     writeRoleFilesScript(project, { 'join-url': step.joinUrl }) + configureScript(context, step.role, settings);

@@ -104,6 +104,25 @@ test('the stop before a migration to etcd backs up the stopped datastore', async
   expect(read('calls')).toBe('check\nstop\ncopy\npublish\n');
 });
 
+test.each([
+  ['/etc/github-runner', ''],
+  ['/elsewhere', 'https://n2:6443'],
+])('the first server that mounts its role directory at %s joins with %j in .env', async (target, inEnv) => {
+  const volumes = [{ type: 'bind', source: './fleet-role.d', target }];
+  const { execute, env, read } = await server(`case "$*" in
+    *'cat /etc/github-runner/join-url') cat fleet-role.d/join-url ;;
+    *'config --no-interpolate'*) echo '${JSON.stringify({ services: { k3s: { command: 'server', volumes } } })}' ;;
+    'inspect --type container '*) echo 'container {"id":"a1","name":"/k3s","imageName":"k3s","state":"exited","command":["server"],"environment":{}}' ;;
+  esac`);
+  writeFileSync(env, 'K3S_JOIN_SERVER_URL=\n');
+  const step = { action: 'prepare-service', role: 'server', joinUrl: 'https://n2:6443', tlsSans: [] };
+  expect(await execute(step)).toEqual({ ok: true });
+  expect([read('join-url'), readFileSync(env, 'utf8')]).toEqual([
+    'https://n2:6443\n',
+    `K3S_JOIN_SERVER_URL=${inEnv}\n`,
+  ]);
+});
+
 describe('with etcd over the LAN', () => {
   const DOCKER = `case "$*" in
     *'cat /etc/github-runner/join-url') cat fleet-role.d/join-url ;;

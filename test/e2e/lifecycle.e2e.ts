@@ -605,7 +605,8 @@ if (tool === 'collection-mac') {
     expect(await runningServices(machine)).toContain('role-actuator');
     const cleanUp = blocks('sh', read('docs/reference/hosts.md')).find((block) => block.includes('compose --project'));
     await inMacTerminal(fleet, 'mini-3', cleanUp);
-    const left = `docker ps --all --quiet; docker volume ls --quiet; ls -d ${DIRECTORY} 2>/dev/null || :`;
+    // The manual leaves the unnamed volumes of a recreated container to `docker volume prune`.
+    const left = `docker ps --all --quiet; docker volume ls --quiet | grep -vxE '[0-9a-f]{64}'; ls -d ${DIRECTORY} 2>/dev/null || :`;
     expect(await machine.run(left)).toBe('');
   });
 

@@ -16291,7 +16291,6 @@ function isTruthy(result) {
 /* harmony export */   fX: () => (/* binding */ linkedVariables),
 /* harmony export */   lG: () => (/* binding */ filesToRead)
 /* harmony export */ });
-/* unused harmony export hostsOfTarget */
 /* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(99600);
 
 const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;

@@ -162,7 +162,7 @@ export function appliesTo(path: string, host: string, groups: Groups): boolean |
 }
 
 /** The hosts that get the variables of a target, such as `prod/group_vars/server`. */
-export function hostsOfTarget(target: string, groups: Groups): readonly string[] {
+function hostsOfTarget(target: string, groups: Groups): readonly string[] {
   const [kind, name = ''] = target.split('/').slice(-2);
   if (kind === 'host_vars') return groups.hosts.has(name) ? [name] : [];
   return groups.get(name) === undefined ? [] : groups.namesOf(name);
